@@ -5,9 +5,9 @@
  */
 import { join } from 'node:path'
 import { readBundle } from './scripts/lib/bundle.mjs'
-import { ensurePage } from './scripts/lib/page.mjs'
+import { ensurePageBuilt } from './scripts/lib/page.mjs'
 
-ensurePage('npm run check')
+ensurePageBuilt('npm run check')
 const { firstScreen, firstPeer, screens, sandbox } = readBundle('dist')
 /**
  * The code editor includes language grammars and loads after its screen, so it has a larger budget.
@@ -20,11 +20,11 @@ const inDist = files => files.map(file => join('dist', file))
  * Covers the whole node worker (full and light node, agent, classroom and libp2p), which is one
  * file so that a running node never needs the server again.
  */
-const FIRST_PEER = '540 kB'
+const FIRST_PEER_BUDGET = '540 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
-  { name: 'everything needed to reach the first remote peer, including wasm', path: inDist(firstPeer), limit: FIRST_PEER, gzip: true },
+  { name: 'everything needed to reach the first remote peer, including wasm', path: inDist(firstPeer), limit: FIRST_PEER_BUDGET, gzip: true },
   ...screens.map(({ name, files }) => ({ name: `lazy screen ${name}`, path: inDist(files), limit: EDITOR.test(name) ? '170 kB' : '75 kB', gzip: true })),
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true }
 ]

@@ -15,7 +15,7 @@ const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/
  * Files exempt from the purity rules: tests, the simulator's command-line entry points (which
  * measure wall time and print), and the shim that sets the global that the codec library needs.
  */
-const NOT_PURE = ['**/*.test.ts', 'src/sim/cli.ts', 'src/sim/fuzz.ts', 'src/core/bufferShim.ts']
+const PURITY_EXCEPTIONS = ['**/*.test.ts', 'src/sim/cli.ts', 'src/sim/fuzz.ts', 'src/core/bufferShim.ts']
 const COMMAND_LINE = [
   'docs/examples/**',
   'scripts/**',
@@ -56,10 +56,10 @@ const unportableMath = 'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp
 const localeMethods = ['localeCompare', 'toLocaleString', 'toLocaleLowerCase', 'toLocaleUpperCase', 'toLocaleDateString', 'toLocaleTimeString']
 
 /** @param {string} plugin @param {string} names @returns {Record<string, 'error'>} */
-const errors = (plugin, names) => Object.fromEntries(names.split(/\s+/).map(name => [`${plugin}${name}`, 'error']))
+const asErrors = (plugin, names) => Object.fromEntries(names.split(/\s+/).map(name => [`${plugin}${name}`, 'error']))
 
 /** ESLint's recommended rules, except those that TypeScript already checks. */
-const recommended = errors(
+const recommended = asErrors(
   'eslint/',
   `for-direction no-async-promise-executor no-case-declarations no-compare-neg-zero no-cond-assign no-constant-binary-expression no-control-regex no-debugger
    no-delete-var no-dupe-else-if no-duplicate-case no-empty no-empty-character-class no-empty-pattern no-empty-static-block no-ex-assign no-extra-boolean-cast
@@ -71,14 +71,14 @@ const recommended = errors(
 )
 
 /** Rules for plain JavaScript files. `tsc` reports the same errors in TypeScript files. */
-const untyped = errors(
+const untyped = asErrors(
   'eslint/',
   `constructor-super getter-return no-class-assign no-const-assign no-dupe-class-members no-dupe-keys no-func-assign no-import-assign no-new-native-nonconstructor
    no-obj-calls no-redeclare no-setter-return no-this-before-super no-undef no-unreachable no-unsafe-negation no-with`
 )
 
 /** The strict rules of typescript-eslint that need no type information. */
-const strict = errors(
+const strict = asErrors(
   'typescript/',
   `ban-ts-comment no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any no-extra-non-null-assertion no-extraneous-class
    no-invalid-void-type no-misused-new no-namespace no-non-null-asserted-nullish-coalescing no-non-null-asserted-optional-chain no-require-imports no-this-alias
@@ -87,7 +87,7 @@ const strict = errors(
 )
 
 /** Rules that need type information, and so run only with `--type-aware`. */
-const typed = errors(
+const typed = asErrors(
   'typescript/',
   `await-thenable no-array-delete no-base-to-string no-deprecated no-duplicate-type-constituents no-floating-promises no-for-in-array no-implied-eval
    no-meaningless-void-operator no-misused-promises no-misused-spread no-mixed-enums no-unnecessary-boolean-literal-compare no-unnecessary-condition
@@ -143,7 +143,7 @@ export default {
     },
     {
       files: PURE,
-      excludeFiles: NOT_PURE,
+      excludeFiles: PURITY_EXCEPTIONS,
       rules: {
         'eslint/no-restricted-globals': [
           'error',
@@ -165,7 +165,7 @@ export default {
       files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/nodeCore.ts'],
       // The verifier may await WebCrypto, because ingress calls it before a message reaches the
       // core (see "Admission" in docs/PROTOCOL.md).
-      excludeFiles: [...NOT_PURE, 'src/core/crypto/verifier.ts'],
+      excludeFiles: [...PURITY_EXCEPTIONS, 'src/core/crypto/verifier.ts'],
       rules: { 'quorumble/synchronous': 'error' }
     },
     { files: [...COMMAND_LINE, '**/*.test.ts', 'src/platform/contract/**/*.ts'], rules: { 'eslint/no-console': 'off' } },

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { patience } from './scripts/lib/pace.mjs'
+import { scaledTimeout } from './scripts/lib/pace.mjs'
 
 /** Leaves ample time for a property test with 10,000 cases, but still ends a test that hangs. */
 const TEST_TIMEOUT_MS = 30_000
@@ -11,7 +11,7 @@ const PURE_TIMEOUT_MS = 240_000
  * These tests leave no state behind except caches, so they share a process and load the code only
  * once.
  */
-const TOGETHER = ['core', 'agent', 'node', 'sim', 'bridge', 'app'].map(folder => `src/${folder}/**/*.test.ts`).concat('scripts/**/*.test.ts')
+const SHARED_PROCESS_TESTS = ['core', 'agent', 'node', 'sim', 'bridge', 'app'].map(folder => `src/${folder}/**/*.test.ts`).concat('scripts/**/*.test.ts')
 
 /**
  * Runs the unit, property, vector and contract tests, which need neither a browser nor a separate
@@ -27,7 +27,7 @@ export default defineConfig({
     execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
     // CI has two cores; a third process would only make timings worse.
     maxWorkers: 2,
-    hookTimeout: patience(TEST_TIMEOUT_MS),
+    hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
     setupFiles: ['scripts/lib/fixedSeed.mjs'],
     tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
     retry: 0,
@@ -36,15 +36,15 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'together', include: TOGETHER, isolate: false, testTimeout: patience(PURE_TIMEOUT_MS), hookTimeout: patience(PURE_TIMEOUT_MS) }
+        test: { name: 'together', include: SHARED_PROCESS_TESTS, isolate: false, testTimeout: scaledTimeout(PURE_TIMEOUT_MS), hookTimeout: scaledTimeout(PURE_TIMEOUT_MS) }
       },
       {
         extends: true,
         test: {
           name: 'platform',
           include: ['src/**/*.test.ts', 'headless/**/*.test.ts', 'workers/**/*.test.ts'],
-          exclude: [...TOGETHER, '**/node_modules/**'],
-          testTimeout: patience(TEST_TIMEOUT_MS)
+          exclude: [...SHARED_PROCESS_TESTS, '**/node_modules/**'],
+          testTimeout: scaledTimeout(TEST_TIMEOUT_MS)
         }
       }
     ]

@@ -21,14 +21,14 @@ import { compose, createNetwork, makeBlock } from '../src/core/testing/network'
 import type { TestNetwork } from '../src/core/testing/network'
 import { encodeMessage } from '../src/core/wire'
 import { storedBlock } from '../src/node/peers/answers'
-import { EVERYBODY, Ingress, isRefusal } from '../src/node/peers/ingress'
+import { ANY_MEMBER, Ingress, isRejection } from '../src/node/peers/ingress'
 import { EMPTY_BATCH } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
 import { openLevelStore } from '../src/platform/headless/levelStore'
-import { nodeThread } from '../src/platform/headless/nodeThread'
-import { takeTurnsAsync } from './measure'
-import { duration, times } from './report'
+import { workerThreadStarter } from '../src/platform/headless/nodeThread'
+import { timeInterleavedAsync } from './measure'
+import { formatDuration, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const TRANSFERS = 500
@@ -52,16 +52,16 @@ interface Sample {
  * @param amount The amount of each transfer. A new amount yields transactions that no cache has
  *   seen.
  */
-function sample(amount: bigint): Sample {
+function createSample(amount: bigint): Sample {
   const network = createNetwork(MEMBERS)
   const { networkId, signers } = network
   const parent = network.tree.final
-  const blocks = Array.from({ length: BLOCKS }, (_, which) => {
+  const blocks = Array.from({ length: BLOCKS }, (_, blockIndex) => {
     const transactions = Array.from({ length: TRANSFERS }, (__, i) => {
-      const to = signers[(i + 1 + which) % MEMBERS]!.publicKey
+      const to = signers[(i + 1 + blockIndex) % MEMBERS]!.publicKey
       return compose.transfer(networkId, signers[i % MEMBERS]!, Math.floor(i / MEMBERS), to, amount, 1n)
     })
-    const block = makeBlock(network, parent, { transactions, rank: which })
+    const block = makeBlock(network, parent, { transactions, rank: blockIndex })
     if (block.transactions?.length !== TRANSFERS) throw new Error('the sample block does not contain all transfers')
     return block
   })
@@ -79,16 +79,16 @@ function sample(amount: bigint): Sample {
 }
 
 /** Returns the block import function of a fresh node that knows only the parent block. */
-function importer({ network, parent }: Sample, store: NodeStore, verifier: AsyncVerifier): (bytes: Uint8Array) => Promise<void> {
+function createImporter({ network, parent }: Sample, store: NodeStore, verifier: AsyncVerifier): (bytes: Uint8Array) => Promise<void> {
   const { networkId, rules } = network
-  const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true })
+  const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true })
   // Use a fresh parent state, because a state caches its proposer ranking.
   const tree = new BlockTree(rules, rootEntry(parent.hashBytes, parent.header, new WorldState(parent.state!.view, parent.state!.index)))
   return async bytes => {
     const opened = ingress.openReply('bodiesRequest', bytes)
-    if (isRefusal(opened)) throw new Error(opened.code)
+    if (isRejection(opened)) throw new Error(opened.code)
     const admitted = ingress.admit(opened, await verifier.verifyAll(opened.checks))
-    if (isRefusal(admitted) || admitted.kind !== 'bodiesReply') throw new Error('ingress rejected the sample block')
+    if (isRejection(admitted) || admitted.kind !== 'bodiesReply') throw new Error('ingress rejected the sample block')
     const { header, signature, transactions } = admitted.value.blocks[0]!
     const added = tree.add(blockHash(networkId, header), header, signature, transactions, header.timestamp)
     if (!added.ok || tree.stateOf(added.value) === null) throw new Error('the sample block is invalid')
@@ -109,42 +109,42 @@ async function withStore<T>(use: (store: NodeStore) => Promise<T>, genesis: Uint
 }
 
 export async function block(): Promise<Report> {
-  let given = sample(1n)
-  const fast = createNodeFast()
+  let current = createSample(1n)
+  const fast = createNodeFastVerifier()
   const asyncFast: AsyncFastVerifier = { verify: async check => fast.verify(check) }
-  const here = (cache: VerificationCache): AsyncVerifier => createAsyncVerifier({ cache, fast: asyncFast })
-  let known = new VerificationCache()
+  const localVerifier = (cache: VerificationCache): AsyncVerifier => createAsyncVerifier({ cache, fast: asyncFast })
+  let warmCache = new VerificationCache()
   // Each round needs new transactions, because the second thread also caches its results.
-  const unseen = async (round: number): Promise<void> => {
-    given = sample(BigInt(10 + round))
-    known = new VerificationCache()
-    await here(known).verifyAll(given.checks)
+  const resetSample = async (round: number): Promise<void> => {
+    current = createSample(BigInt(10 + round))
+    warmCache = new VerificationCache()
+    await localVerifier(warmCache).verifyAll(current.checks)
   }
-  const elsewhere = availableParallelism() < 2 ? null : createComputeThread(nodeThread(new URL('../headless/computeEntry.mjs', import.meta.url)), true)
+  const computeThread = availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('../headless/computeEntry.mjs', import.meta.url)), true)
   const measured = await withStore(
     async store => {
-      const oneByOne = async (cache: VerificationCache): Promise<void> => {
-        const take = importer(given, store, here(cache))
-        for (const bytes of given.replies) await take(bytes)
+      const importSequentially = async (cache: VerificationCache): Promise<void> => {
+        const importBlock = createImporter(current, store, localVerifier(cache))
+        for (const bytes of current.replies) await importBlock(bytes)
       }
-      const bare = (): void => {
-        for (const check of given.checks) if (!fast.verify(check)) throw new Error('a transfer has an invalid signature')
+      const verifyOnly = (): void => {
+        for (const check of current.checks) if (!fast.verify(check)) throw new Error('a transfer has an invalid signature')
       }
-      const cold = (): Promise<void> => oneByOne(new VerificationCache())
-      const warm = (): Promise<void> => oneByOne(known)
+      const cold = (): Promise<void> => importSequentially(new VerificationCache())
+      const warm = (): Promise<void> => importSequentially(warmCache)
       const pipelined = async (): Promise<void> => {
         const cache = new VerificationCache()
-        const verifier = elsewhere === null ? here(cache) : createOffloadingVerifier({ cache, here: here(cache), elsewhere })
-        const take = importer(given, store, verifier)
-        await Promise.all(given.replies.map(take))
+        const verifier = computeThread === null ? localVerifier(cache) : createOffloadingVerifier({ cache, here: localVerifier(cache), elsewhere: computeThread })
+        const importBlock = createImporter(current, store, verifier)
+        await Promise.all(current.replies.map(importBlock))
       }
-      return takeTurnsAsync([bare, cold, pipelined, warm], BUDGET_MS, unseen)
+      return timeInterleavedAsync([verifyOnly, cold, pipelined, warm], BUDGET_MS, resetSample)
     },
-    encode(Genesis, given.network.genesis)
+    encode(Genesis, current.network.genesis)
   )
-  elsewhere?.end()
+  computeThread?.end()
   const [bareMs, coldMs, pipelinedMs, warmMs] = measured.map(ms => ms / BLOCKS) as [number, number, number, number]
-  const row = (what: string, ms: number): Row => ({ what, absolute: duration(ms), ratio: times(bareMs / ms) })
+  const row = (what: string, ms: number): Row => ({ what, absolute: formatDuration(ms), ratio: formatRatio(bareMs / ms) })
   return {
     title: `Importing a block of ${TRANSFERS} transfers, from bytes to storage`,
     ratioOf: 'speed vs verification only',

@@ -9,9 +9,9 @@ import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
 import { build } from 'vite'
 import type { Rolldown } from 'vite'
-import { GRAPHICS_CARD, launchOptions } from '../e2e/support/chromium'
-import type { CardFigures } from './card.worker'
-import { duration, times } from './report'
+import { SOFTWARE_GPU_FLAGS, launchOptions } from '../e2e/support/chromium'
+import type { GpuTimings } from './card.worker'
+import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 /**
@@ -20,7 +20,7 @@ import type { Report } from './report'
  */
 const ORIGIN = 'https://card.test/'
 
-async function codeOfWorker(): Promise<string> {
+async function bundleWorker(): Promise<string> {
   const entry = fileURLToPath(new URL('./card.worker.ts', import.meta.url))
   const built = (await build({
     configFile: false,
@@ -30,11 +30,11 @@ async function codeOfWorker(): Promise<string> {
   return built[0]!.output[0].code
 }
 
-export async function card(): Promise<Report> {
-  const code = await codeOfWorker()
+export async function gpu(): Promise<Report> {
+  const code = await bundleWorker()
   const profile = await mkdtemp(join(tmpdir(), 'quorumble-bench-'))
   // Use a persistent profile, because an incognito window keeps its files in memory.
-  const browser = await chromium.launchPersistentContext(profile, await launchOptions(GRAPHICS_CARD))
+  const browser = await chromium.launchPersistentContext(profile, await launchOptions(SOFTWARE_GPU_FLAGS))
   try {
     const page = await browser.newPage()
     await page.route('**/*', route =>
@@ -43,24 +43,24 @@ export async function card(): Promise<Report> {
         : route.fulfill({ contentType: 'text/html', body: '' })
     )
     await page.goto(ORIGIN)
-    const figures = await page.evaluate(
-      () => new Promise<CardFigures | string>(done => new Worker('/card.js').addEventListener('message', ({ data }) => done(data as CardFigures | string)))
+    const timings = await page.evaluate(
+      () => new Promise<GpuTimings | string>(done => new Worker('/card.js').addEventListener('message', ({ data }) => done(data as GpuTimings | string)))
     )
-    if (typeof figures === 'string') throw new Error(figures)
-    if (!figures.same) throw new Error('The GPU and the CPU found different best leaves.')
-    const { reading, processor, handing, card: working } = figures
+    if (typeof timings === 'string') throw new Error(timings)
+    if (!timings.same) throw new Error('The GPU and the CPU found different best leaves.')
+    const { reading, processor, handing, card: gpuMs } = timings
     return {
       title: 'Scanning 1 MiB of leaves on a GPU',
       ratioOf: 'vs the CPU',
       rows: [
-        { what: 'reading from the origin private file system', absolute: duration(reading), ratio: '' },
-        { what: 'scoring on the CPU', absolute: duration(processor), ratio: '' },
-        { what: 'copying to the GPU and back', absolute: duration(handing), ratio: `${times(processor / handing)} as fast` },
-        { what: 'scoring on Chromium’s software device', absolute: duration(working), ratio: `${times(processor / working)} as fast` },
+        { what: 'reading from the origin private file system', absolute: formatDuration(reading), ratio: '' },
+        { what: 'scoring on the CPU', absolute: formatDuration(processor), ratio: '' },
+        { what: 'copying to the GPU and back', absolute: formatDuration(handing), ratio: `${formatRatio(processor / handing)} as fast` },
+        { what: 'scoring on Chromium’s software device', absolute: formatDuration(gpuMs), ratio: `${formatRatio(processor / gpuMs)} as fast` },
         {
           what: 'a full scan, if GPU compute took no time',
-          absolute: duration(reading + handing),
-          ratio: `${times((reading + processor) / (reading + handing))} as fast`
+          absolute: formatDuration(reading + handing),
+          ratio: `${formatRatio((reading + processor) / (reading + handing))} as fast`
         }
       ]
     }

@@ -2,9 +2,9 @@
  * The worker of the GPU benchmark. It times each step of a plot scan separately, on one read batch
  * of leaves.
  */
-import { lookFast } from '../src/core/pages/fastScan'
+import { scanLeavesFast } from '../src/core/pages/fastScan'
 import { READ_LEAVES } from '../src/node/plots/plotFile'
-import { gpuLooker } from '../src/tab/gpuLooker'
+import { createGpuScanner } from '../src/tab/gpuLooker'
 
 const ROUNDS = 100
 const BYTES = 32 * READ_LEAVES
@@ -17,7 +17,7 @@ interface AccessHandle {
   close(): void
 }
 
-export interface CardFigures {
+export interface GpuTimings {
   /**
    * Each time is the fastest of all rounds, in ms. `handing` is the copy to the GPU and back
    * without any compute. `card` includes the compute.
@@ -29,61 +29,61 @@ export interface CardFigures {
   same: boolean
 }
 
-async function deviceOf(): Promise<GPUDevice> {
+async function requestDevice(): Promise<GPUDevice> {
   const device = await (await navigator.gpu.requestAdapter())?.requestDevice()
   if (device === undefined) throw new Error('WebGPU is not available.')
   return device
 }
 
 /** Uploads all leaves to the GPU and reads back one 32-bit word per leaf. */
-async function handOver(device: GPUDevice, leaves: Uint8Array<ArrayBuffer>): Promise<void> {
-  const there = device.createBuffer({ size: BYTES, usage: GPUBufferUsage.COPY_DST | GPUBufferUsage.COPY_SRC })
-  const back = device.createBuffer({ size: BYTES / 8, usage: GPUBufferUsage.MAP_READ | GPUBufferUsage.COPY_DST })
-  device.queue.writeBuffer(there, 0, leaves)
+async function copyToGpuAndBack(device: GPUDevice, leaves: Uint8Array<ArrayBuffer>): Promise<void> {
+  const input = device.createBuffer({ size: BYTES, usage: GPUBufferUsage.COPY_DST | GPUBufferUsage.COPY_SRC })
+  const output = device.createBuffer({ size: BYTES / 8, usage: GPUBufferUsage.MAP_READ | GPUBufferUsage.COPY_DST })
+  device.queue.writeBuffer(input, 0, leaves)
   const commands = device.createCommandEncoder()
-  commands.copyBufferToBuffer(there, 0, back, 0, BYTES / 8)
+  commands.copyBufferToBuffer(input, 0, output, 0, BYTES / 8)
   device.queue.submit([commands.finish()])
-  await back.mapAsync(GPUMapMode.READ)
-  back.getMappedRange().slice(0)
-  for (const buffer of [there, back]) buffer.destroy()
+  await output.mapAsync(GPUMapMode.READ)
+  output.getMappedRange().slice(0)
+  for (const buffer of [input, output]) buffer.destroy()
 }
 
-async function measure(): Promise<CardFigures> {
-  const look = await gpuLooker()
-  if (look === null) throw new Error('WebGPU is not available.')
-  const device = await deviceOf()
+async function measure(): Promise<GpuTimings> {
+  const scanOnGpu = await createGpuScanner()
+  if (scanOnGpu === null) throw new Error('WebGPU is not available.')
+  const device = await requestDevice()
   const file = await (await navigator.storage.getDirectory()).getFileHandle('leaves', { create: true })
-  const disk = await (file as unknown as { createSyncAccessHandle(): Promise<AccessHandle> }).createSyncAccessHandle()
+  const handle = await (file as unknown as { createSyncAccessHandle(): Promise<AccessHandle> }).createSyncAccessHandle()
   const leaves = new Uint8Array(BYTES)
   for (let round = 0; round < ROUNDS; round++) {
     for (let at = 0; at < BYTES; at += 1 << 16) crypto.getRandomValues(leaves.subarray(at, at + (1 << 16)))
-    disk.write(leaves, { at: round * BYTES })
+    handle.write(leaves, { at: round * BYTES })
   }
-  disk.flush()
-  const figures: CardFigures = { reading: Infinity, processor: Infinity, handing: Infinity, card: Infinity, same: true }
+  handle.flush()
+  const timings: GpuTimings = { reading: Infinity, processor: Infinity, handing: Infinity, card: Infinity, same: true }
   const time = async <T>(what: 'reading' | 'processor' | 'handing' | 'card', work: () => T | Promise<T>): Promise<T> => {
     const began = performance.now()
     const result = await work()
-    figures[what] = Math.min(figures[what], performance.now() - began)
+    timings[what] = Math.min(timings[what], performance.now() - began)
     return result
   }
   for (let round = 0; round < ROUNDS; round++) {
     const challenge = crypto.getRandomValues(new Uint8Array(32))
     const read = await time('reading', () => {
       const bytes = new Uint8Array(BYTES)
-      disk.read(bytes, { at: round * BYTES })
+      handle.read(bytes, { at: round * BYTES })
       return bytes
     })
-    const own = await time('processor', () => lookFast(challenge, read, null))
-    await time('handing', () => handOver(device, read))
-    const found = await time('card', () => look(challenge, read, null))
-    figures.same &&= found.best?.index === own.best?.index
+    const cpuResult = await time('processor', () => scanLeavesFast(challenge, read, null))
+    await time('handing', () => copyToGpuAndBack(device, read))
+    const gpuResult = await time('card', () => scanOnGpu(challenge, read, null))
+    timings.same &&= gpuResult.best?.index === cpuResult.best?.index
   }
-  disk.close()
-  return figures
+  handle.close()
+  return timings
 }
 
 measure().then(
-  figures => postMessage(figures),
+  timings => postMessage(timings),
   (error: unknown) => postMessage(String(error))
 )

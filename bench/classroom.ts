@@ -14,46 +14,46 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { errors } from 'playwright-core'
 import type { Browser, Page } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
-import { look, lookAway, openPage } from '../e2e/support/page'
+import { showTab, hideTab, openPage } from '../e2e/support/page'
 import { waitFor } from '../e2e/support/wait'
 import { startServer } from '../e2e/support/server'
-import type { ClassNews } from '../src/bridge/classroom'
+import type { ClassUpdate } from '../src/bridge/classroom'
 import { toHex } from '../src/core/bytes'
-import { classBytes } from '../src/core/classWords'
+import { classMessageHash } from '../src/core/classWords'
 import { createSigner } from '../src/core/crypto/ed25519'
 import { median } from './measure'
-import { duration, figure, times } from './report'
+import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
 const SIZES = (process.env['QUORUMBLE_CLASS'] ?? '6,8,16').split(',').map(Number)
 /** The product's targets, counted from opening the address. */
-const AIMS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
-const WORDS = { wall: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
-const WALL_CORES = 0.25
-const WALL_STUDENTS = 30
+const TARGETS_MS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
+const MILESTONE_LABELS = { wall: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
+const PROJECTOR_TARGET_CORES = 0.25
+const PROJECTOR_STUDENTS = 30
 /** A class that is still incomplete after this time is reported with partial results. */
-const LIMIT_MS = 180_000
-const LOOK_MS = 150
+const TIMEOUT_MS = 180_000
+const POLL_INTERVAL_MS = 150
 const MEASURED_MS = 20_000
 /** How often a student's page reports its presence. */
-const TELL_MS = 1_000
+const REPORT_INTERVAL_MS = 1_000
 
-type Moment = keyof typeof AIMS
-const MOMENTS = Object.keys(AIMS) as Moment[]
+type Milestone = keyof typeof TARGETS_MS
+const MILESTONES = Object.keys(TARGETS_MS) as Milestone[]
 
 interface Student {
   name: string
   page: Page
   openedAt: number
   /** Time from `openedAt` to each milestone, in ms. */
-  reached: Partial<Record<Moment, number>>
+  reached: Partial<Record<Milestone, number>>
 }
 
-const pupilsOf = async (url: string) => ((await (await fetch(`${url}/api/class?wall`)).json()) as ClassNews).board!.pupils
+const fetchStudents = async (url: string) => ((await (await fetch(`${url}/api/class?wall`)).json()) as ClassUpdate).board!.pupils
 
 /** Returns the CPU use of a whole browser, in cores. */
-async function cores(browser: Browser): Promise<number> {
+async function measureCores(browser: Browser): Promise<number> {
   const spent = async () => [...threadTimes(await processesOf(browser)).values()].reduce((sum, { ms }) => sum + ms, 0)
   const [before, started] = [await spent(), performance.now()]
   await sleep(MEASURED_MS)
@@ -64,7 +64,7 @@ async function cores(browser: Browser): Promise<number> {
  * Returns the total proportional set size (PSS) of all renderer processes in bytes, or NaN on
  * systems without /proc.
  */
-async function memory(browser: Browser): Promise<number> {
+async function measureMemory(browser: Browser): Promise<number> {
   const pages = (await processesOf(browser)).filter(({ type }) => type === 'renderer')
   try {
     return pages.reduce((sum, { id }) => sum + 1024 * Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1]), 0)
@@ -74,7 +74,7 @@ async function memory(browser: Browser): Promise<number> {
 }
 
 /** @param endsAt The deadline for the student to appear on the projector. */
-async function come(browser: Browser, url: string, wall: Page, name: string, endsAt: number): Promise<Student> {
+async function joinClass(browser: Browser, url: string, projector: Page, name: string, endsAt: number): Promise<Student> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
   const page = await openPage(context, 'about:blank', 'unseen')
   const student: Student = { name, page, openedAt: performance.now(), reached: {} }
@@ -82,62 +82,62 @@ async function come(browser: Browser, url: string, wall: Page, name: string, end
   page.setDefaultTimeout(timeout)
   try {
     await page.goto(url)
-    await look(page)
+    await showTab(page)
     await page.getByLabel('Your name on the wall').fill(name)
     await page.getByRole('button', { name: /^Join as/ }).click()
-    await wall.getByText(name, { exact: true }).first().waitFor({ timeout })
-    reach(student, 'wall')
-    await lookAway(page)
+    await projector.getByText(name, { exact: true }).first().waitFor({ timeout })
+    recordMilestone(student, 'wall')
+    await hideTab(page)
   } catch (error) {
     if (!(error instanceof errors.TimeoutError)) throw error
   }
   return student
 }
 
-const reach = (student: Student, moment: Moment) => (student.reached[moment] ??= performance.now() - student.openedAt)
+const recordMilestone = (student: Student, milestone: Milestone) => (student.reached[milestone] ??= performance.now() - student.openedAt)
 
 /** Polls until every student votes or the deadline passes. */
-async function watch(url: string, students: readonly Student[], size: number, endsAt: number): Promise<void> {
+async function pollMilestones(url: string, students: readonly Student[], size: number, endsAt: number): Promise<void> {
   while (performance.now() < endsAt && !(students.length === size && students.every(({ reached }) => reached.vote !== undefined))) {
-    const voting = new Set((await pupilsOf(url)).flatMap(({ name, votes }) => (votes ? [name] : [])))
+    const voting = new Set((await fetchStudents(url)).flatMap(({ name, votes }) => (votes ? [name] : [])))
     for (const student of students) {
-      if (voting.has(student.name)) reach(student, 'vote')
+      if (voting.has(student.name)) recordMilestone(student, 'vote')
       if (student.reached.turn === undefined && (await student.page.evaluate(async () => (await window.quorumble?.status())?.eligible)) === true)
-        reach(student, 'turn')
+        recordMilestone(student, 'turn')
     }
-    await sleep(LOOK_MS)
+    await sleep(POLL_INTERVAL_MS)
   }
 }
 
-async function classOf(size: number): Promise<Row[]> {
+async function measureClass(size: number): Promise<Row[]> {
   const server = await startServer()
-  const [browser, screen] = await Promise.all([launchBrowser(), launchBrowser()])
+  const [browser, projectorBrowser] = await Promise.all([launchBrowser(), launchBrowser()])
   try {
-    const wall = await openPage(await screen.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
-    await wall.getByRole('heading', { name: 'Nobody is here yet.' }).waitFor()
+    const projector = await openPage(await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
+    await projector.getByRole('heading', { name: 'Nobody is here yet.' }).waitFor()
     const students: Student[] = []
-    const endsAt = performance.now() + LIMIT_MS
-    const watched = watch(server.url, students, size, endsAt)
-    while (students.length < size && performance.now() < endsAt) students.push(await come(browser, server.url, wall, `Student ${students.length + 1}`, endsAt))
+    const endsAt = performance.now() + TIMEOUT_MS
+    const watched = pollMilestones(server.url, students, size, endsAt)
+    while (students.length < size && performance.now() < endsAt) students.push(await joinClass(browser, server.url, projector, `Student ${students.length + 1}`, endsAt))
     await watched
-    const rows = MOMENTS.map((moment): Row => {
-      const all = students.flatMap(({ reached }) => reached[moment] ?? [])
-      const missing = all.length === size ? '' : `, ${size - all.length} timed out after ${LIMIT_MS / 1000} s`
+    const rows = MILESTONES.map((milestone): Row => {
+      const all = students.flatMap(({ reached }) => reached[milestone] ?? [])
+      const missing = all.length === size ? '' : `, ${size - all.length} timed out after ${TIMEOUT_MS / 1000} s`
       return {
-        what: `${size} tabs: ${WORDS[moment]} (median, slowest)${missing}`,
-        absolute: `${duration(median(all))}, ${duration(Math.max(...all))}`,
-        ratio: times(median(all) / AIMS[moment])
+        what: `${size} tabs: ${MILESTONE_LABELS[milestone]} (median, slowest)${missing}`,
+        absolute: `${formatDuration(median(all))}, ${formatDuration(Math.max(...all))}`,
+        ratio: formatRatio(median(all) / TARGETS_MS[milestone])
       }
     })
-    const used = await cores(browser)
-    const bytes = await memory(browser)
+    const used = await measureCores(browser)
+    const bytes = await measureMemory(browser)
     return [
       ...rows,
-      { what: '  CPU per background tab, cores', absolute: figure(used / size), ratio: '' },
-      { what: '  memory per tab', absolute: `${figure(bytes / size / 2 ** 20)} MiB`, ratio: '' }
+      { what: '  CPU per background tab, cores', absolute: formatNumber(used / size), ratio: '' },
+      { what: '  memory per tab', absolute: `${formatNumber(bytes / size / 2 ** 20)} MiB`, ratio: '' }
     ]
   } finally {
-    await Promise.all([browser.close(), screen.close()])
+    await Promise.all([browser.close(), projectorBrowser.close()])
     await server.stop()
   }
 }
@@ -146,38 +146,38 @@ async function classOf(size: number): Promise<Row[]> {
  * Sends the requests of a student's page without running a node.
  * @returns a function that stops the fake student
  */
-async function pretend(url: string, networkId: string, name: string): Promise<() => void> {
+async function startFakeStudent(url: string, networkId: string, name: string): Promise<() => void> {
   const signer = createSigner(randomBytes(32))
-  const say = async (words: object) => (await (await fetch(`${url}/api/class`, { method: 'POST', body: JSON.stringify(words) })).json()) as ClassNews
+  const post = async (payload: object) => (await (await fetch(`${url}/api/class`, { method: 'POST', body: JSON.stringify(payload) })).json()) as ClassUpdate
   const text = JSON.stringify({ at: Date.now() })
-  const { token } = await say({ text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classBytes(networkId, text))) })
-  await say({ token, since: 0, name })
-  const timer = setInterval(() => void say({ token, since: 0, report: { finalHeight: 0, blocks: [] } }).catch(() => undefined), TELL_MS)
+  const { token } = await post({ text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) })
+  await post({ token, since: 0, name })
+  const timer = setInterval(() => void post({ token, since: 0, report: { finalHeight: 0, blocks: [] } }).catch(() => undefined), REPORT_INTERVAL_MS)
   return () => clearInterval(timer)
 }
 
-async function wallOf(count: number): Promise<Row> {
+async function measureProjector(count: number): Promise<Row> {
   const server = await startServer()
-  const screen = await launchBrowser()
-  const ends: (() => void)[] = []
+  const projectorBrowser = await launchBrowser()
+  const stopFunctions: (() => void)[] = []
   try {
-    const wall = await openPage(await screen.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
+    const projector = await openPage(await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
     const { networkId } = (await (await fetch(`${server.url}/api/status`)).json()) as { networkId: string }
-    await waitFor('the class API to be ready', () => pupilsOf(server.url), Array.isArray, LIMIT_MS)
-    for (let i = 0; i < count; i++) ends.push(await pretend(server.url, networkId, `Student ${i + 1}`))
-    await wall.getByRole('heading', { name: `${count} of us are here.` }).waitFor()
-    const used = await cores(screen)
-    return { what: `projector CPU with ${count} fake students, cores`, absolute: figure(used), ratio: times(used / WALL_CORES) }
+    await waitFor('the class API to be ready', () => fetchStudents(server.url), Array.isArray, TIMEOUT_MS)
+    for (let i = 0; i < count; i++) stopFunctions.push(await startFakeStudent(server.url, networkId, `Student ${i + 1}`))
+    await projector.getByRole('heading', { name: `${count} of us are here.` }).waitFor()
+    const used = await measureCores(projectorBrowser)
+    return { what: `projector CPU with ${count} fake students, cores`, absolute: formatNumber(used), ratio: formatRatio(used / PROJECTOR_TARGET_CORES) }
   } finally {
-    for (const end of ends) end()
-    await screen.close()
+    for (const end of stopFunctions) end()
+    await projectorBrowser.close()
     await server.stop()
   }
 }
 
 export async function classroom(): Promise<Report> {
-  const rows = [await wallOf(WALL_STUDENTS)]
-  for (const size of SIZES) rows.push(...(await classOf(size)))
+  const rows = [await measureProjector(PROJECTOR_STUDENTS)]
+  for (const size of SIZES) rows.push(...(await measureClass(size)))
   return {
     title: `Class: tabs join a server one by one, a block every 2 s (final load average ${loadavg()[0]!.toFixed(0)})`,
     ratioOf: 'vs target',

@@ -6,8 +6,8 @@ import { decode, encode } from '../src/core/codec'
 import { taggedHash } from '../src/core/crypto/hash'
 import { Block } from '../src/core/schema'
 import { compose, createNetwork, makeBlock } from '../src/core/testing/network'
-import { takeTurns } from './measure'
-import { duration, figure, times } from './report'
+import { timeInterleaved } from './measure'
+import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report } from './report'
 
 const TRANSACTIONS = 500
@@ -25,19 +25,19 @@ export function codec(): Report {
   if (included?.length !== TRANSACTIONS) throw new Error('the sample block does not contain all transactions')
   const block = { header, signature, transactions: included }
   const bytes = encode(Block, block)
-  const ways: [what: string, run: () => unknown][] = [
+  const cases: [what: string, run: () => unknown][] = [
     ['encode', () => encode(Block, block)],
     ['decode, library only', () => Block.deserialize(bytes)],
     ['decode and check that the encoding is canonical', () => decode(Block, bytes)],
     ['SHA-256 of the bytes, for scale', () => taggedHash('bench', bytes)]
   ]
-  const measured = takeTurns(
-    ways.map(([, run]) => run),
+  const measured = timeInterleaved(
+    cases.map(([, run]) => run),
     BUDGET_MS
   )
   return {
-    title: `Codec: a block of ${TRANSACTIONS} transactions, ${figure(bytes.length / 1000)} kB`,
+    title: `Codec: a block of ${TRANSACTIONS} transactions, ${formatNumber(bytes.length / 1000)} kB`,
     ratioOf: 'vs encode',
-    rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
+    rows: cases.map(([what], i) => ({ what, absolute: formatDuration(measured[i]!), ratio: formatRatio(measured[i]! / measured[0]!) }))
   }
 }

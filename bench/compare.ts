@@ -7,10 +7,10 @@ import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { toHex } from '../src/core/bytes'
 import { FAMILIES } from '../src/core/families/registry'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { planFaults } from '../src/sim/faultPlan'
 import { MODEL_VRF } from '../src/sim/modelVrf'
-import { CALM, STANDARD } from '../src/sim/scenario'
+import { FAULT_FREE, STANDARD } from '../src/sim/scenario'
 import type { Scenario } from '../src/sim/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
 
@@ -20,7 +20,7 @@ const SEED = 7
 const MINUTES = 10
 const SLOW_MS = 750
 /** From this time on, the Byzantine nodes equivocate at each of their turns. */
-const LIE_FROM_MS = 120_000
+const EQUIVOCATION_START_MS = 120_000
 /** A block counts as final for the room once this many nodes have finalised it. */
 const QUORUM = Math.floor((2 * NODES) / 3) + 1
 
@@ -28,9 +28,9 @@ const QUORUM = Math.floor((2 * NODES) / 3) + 1
  * Latencies vary slightly, as on real links. With equal latencies, voting by arrival would always
  * tie and the scheduling order would decide.
  */
-const LINKS: Partial<Scenario> = { ...CALM, latencyMs: [40, 60], diskMs: [0, 0] }
+const LINKS: Partial<Scenario> = { ...FAULT_FREE, latencyMs: [40, 60], diskMs: [0, 0] }
 
-interface Course {
+interface Experiment {
   name: string
   scenario: Partial<Scenario>
   /** The node that is switched off after the first minute, if any. */
@@ -39,7 +39,7 @@ interface Course {
   slow: number | null
 }
 
-const COURSES: readonly Course[] = [
+const EXPERIMENTS: readonly Experiment[] = [
   { name: 'No faults: links of 40 to 60 ms', scenario: LINKS, dead: null, slow: null },
   { name: 'Node 3 is switched off after a minute', scenario: LINKS, dead: 3, slow: null },
   { name: 'Node 3 is slow: its links take 800 ms', scenario: LINKS, dead: null, slow: 3 },
@@ -59,12 +59,12 @@ interface Row {
   shares: number[]
 }
 
-function measure(family: string, mode: number, course: Course): Row {
+function measure(family: string, mode: number, experiment: Experiment): Row {
   const scenario: Scenario = {
     ...STANDARD,
     nodes: NODES,
     byzantine: 0,
-    ...course.scenario,
+    ...experiment.scenario,
     seed: SEED,
     family,
     mode,
@@ -72,46 +72,46 @@ function measure(family: string, mode: number, course: Course): Row {
     // Social transactions depend on each run's state, so they would differ between rows.
     socialPerMinute: 0,
     virtualMs: MINUTES * 60_000,
-    healAtMs: course.scenario.byzantine ? MINUTES * 42_000 : 0
+    healAtMs: experiment.scenario.byzantine ? MINUTES * 42_000 : 0
   }
   const delays: number[] = []
   const shares = Array.from({ length: NODES }, () => 0)
-  const knowing = new Map<number, Set<number>>()
+  const finalisedBy = new Map<number, Set<number>>()
   let bytes = 0
   let forked = 0
-  let first = 0
-  const plan = planFaults(scenario).map(fault => (fault.kind === 'liar' ? { ...fault, at: LIE_FROM_MS } : fault))
+  let rank0Wins = 0
+  const plan = planFaults(scenario).map(fault => (fault.kind === 'liar' ? { ...fault, at: EQUIVOCATION_START_MS } : fault))
   const simulation: Simulation = new Simulation(
     scenario,
-    { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF },
+    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF },
     {
       sent: ({ message }) => void (bytes += message.bytes.length),
       event(node, event, now) {
         if (event.kind !== 'final') return
-        const nodes = knowing.get(event.height) ?? new Set()
-        knowing.set(event.height, nodes)
+        const nodes = finalisedBy.get(event.height) ?? new Set()
+        finalisedBy.set(event.height, nodes)
         if (nodes.has(node)) return
         nodes.add(node)
         const { core } = simulation.nodes[node]!
         if (nodes.size === QUORUM) delays.push(now - simulation.checkers.timestampAt(event.height))
         if (nodes.size > 1) return
         if ((core.rounds.peek(event.height)?.notarisations.size ?? 0) > 1) forked++
-        if (event.rank === 0) first++
-        const place = simulation.nodes.findIndex(({ signer }) => toHex(signer.publicKey) === toHex(event.proposer))
-        shares[place] = (shares[place] ?? 0) + 1
+        if (event.rank === 0) rank0Wins++
+        const proposerIndex = simulation.nodes.findIndex(({ signer }) => toHex(signer.publicKey) === toHex(event.proposer))
+        shares[proposerIndex] = (shares[proposerIndex] ?? 0) + 1
       }
     },
     plan
   )
-  if (course.slow !== null) simulation.slow(course.slow, SLOW_MS)
-  if (course.dead !== null) {
+  if (experiment.slow !== null) simulation.slow(experiment.slow, SLOW_MS)
+  if (experiment.dead !== null) {
     simulation.runUntil(SIM_EPOCH_MS + 60_000)
-    simulation.crash(course.dead, null)
+    simulation.crash(experiment.dead, null)
   }
   simulation.runUntil(SIM_EPOCH_MS + scenario.virtualMs)
   delays.sort((a, b) => a - b)
-  const heights = knowing.size
-  const at = (milli: number): number => delays[Math.min(delays.length - 1, Math.floor((delays.length * milli) / 1000))] ?? 0
+  const heights = finalisedBy.size
+  const at = (permille: number): number => delays[Math.min(delays.length - 1, Math.floor((delays.length * permille) / 1000))] ?? 0
   return {
     family: `${family} ${FAMILIES.find(({ name }) => name === family)?.modes[mode] ?? ''}`.trim(),
     heights,
@@ -120,21 +120,21 @@ function measure(family: string, mode: number, course: Course): Row {
     messagesPerHeight: Math.round(simulation.messages / Math.max(1, heights)),
     bytesPerHeight: Math.round(bytes / Math.max(1, heights)),
     forkedPerMille: Math.round((1000 * forked) / Math.max(1, heights)),
-    rank0PerMille: Math.round((1000 * first) / Math.max(1, heights)),
+    rank0PerMille: Math.round((1000 * rank0Wins) / Math.max(1, heights)),
     shares
   }
 }
 
-function table(course: Course): string {
+function renderTable(experiment: Experiment): string {
   const lines = [
-    `## ${course.name}`,
+    `## ${experiment.name}`,
     '',
     '| family, mode | final heights | time to finality, median | 95th percentile | messages per height | gossip per height | two notarised | rank 0 won | blocks by node |',
     '|---|---|---|---|---|---|---|---|---|'
   ]
   for (const { name, modes } of FAMILIES) {
     for (const mode of modes.keys()) {
-      const row = measure(name, mode, course)
+      const row = measure(name, mode, experiment)
       lines.push(
         `| ${row.family} | ${row.heights} | ${row.medianMs} ms | ${row.p95Ms} ms | ${row.messagesPerHeight} | ${(row.bytesPerHeight / 1000).toFixed(1)} kB | ${row.forkedPerMille / 10} % | ${row.rank0PerMille / 10} % | ${row.shares.join(' ')} |`
       )
@@ -149,12 +149,12 @@ const text = `# Comparison of the families
 Generated by \`npm run compare -- --write\`; do not edit. ${NODES} nodes, ${MINUTES} virtual minutes, seed ${SEED}, blocks every 2 s, slots of 1.2 s, 12 transfers a minute. Every row has the same
 keys, network, transfers and faults; only the family differs. *Time to finality* is the virtual time from a block's timestamp (the start of its proposer's turn) until
 ${QUORUM} nodes have finalised it. *Two notarised* is the share of heights at which two blocks got a quorum (one of them becomes final). *Rank 0 won* is the share of final blocks that came from the top-ranked proposer.
-Nodes are numbered from 0. In the last table, the last two nodes equivocate (sign two blocks) at each of their turns, from minute ${LIE_FROM_MS / 60_000} on, until they are convicted and removed from the validator set.
+Nodes are numbered from 0. In the last table, the last two nodes equivocate (sign two blocks) at each of their turns, from minute ${EQUIVOCATION_START_MS / 60_000} on, until they are convicted and removed from the validator set.
 
 Finality takes at least three message delays: the proposal and two rounds of votes. Spacetime needs only two, because it announces blocks before their slot begins. Any extra time comes from the
 family: in vision the winner waits for a jitter of 50 to 399 ms, and nodes that vote by arrival (firstToQuorum) rarely pick the same block first.
 
-${COURSES.map(table).join('\n\n')}
+${EXPERIMENTS.map(renderTable).join('\n\n')}
 `
 console.log(text)
 if (values.write) writeFileSync(FILE, text)

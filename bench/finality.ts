@@ -3,19 +3,19 @@
  * 50 ms latency. A rank 0 block needs at least three consecutive messages (proposal, notarisation,
  * finalisation), and the ratio compares the result with that minimum.
  */
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { STANDARD } from '../src/sim/scenario'
 import type { Scenario } from '../src/sim/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
 import { median } from './measure'
-import { figure, times } from './report'
+import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const LATENCY_MS = 50
-const LEAST_MS = 3 * LATENCY_MS
+const MIN_FINALITY_MS = 3 * LATENCY_MS
 const VIRTUAL_MS = 120_000
 
-const CALM: Omit<Scenario, 'nodes' | 'diskMs'> = {
+const FAULT_FREE_SCENARIO: Omit<Scenario, 'nodes' | 'diskMs'> = {
   ...STANDARD,
   seed: 1,
   byzantine: 0,
@@ -34,11 +34,11 @@ const CALM: Omit<Scenario, 'nodes' | 'diskMs'> = {
 }
 
 /** @returns one sample, in virtual ms, for each rank 0 block and each node that finalised it */
-function timesToFinal(nodes: number, diskMs: readonly [number, number]): number[] {
+function measureFinalityTimes(nodes: number, diskMs: readonly [number, number]): number[] {
   const finals: { height: number; at: number }[] = []
   const simulation = new Simulation(
-    { ...CALM, nodes, diskMs },
-    { fastVerify: createNodeFast(), fastSign: nodeFastSign },
+    { ...FAULT_FREE_SCENARIO, nodes, diskMs },
+    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign },
     {
       event: (_node, event, at) => {
         if (event.kind === 'final' && event.rank === 0) finals.push({ height: event.height, at })
@@ -50,16 +50,16 @@ function timesToFinal(nodes: number, diskMs: readonly [number, number]): number[
 }
 
 function row(nodes: number, diskMs: readonly [number, number]): Row {
-  const all = timesToFinal(nodes, diskMs)
-  const middle = median(all)
+  const all = measureFinalityTimes(nodes, diskMs)
+  const medianMs = median(all)
   const disk = diskMs[1] === 0 ? 'no disk latency' : `disk ${diskMs[0]}–${diskMs[1]} ms`
-  return { what: `${nodes} nodes, ${disk}, ${all.length} samples`, absolute: `${figure(middle)} ms`, ratio: times(middle / LEAST_MS) }
+  return { what: `${nodes} nodes, ${disk}, ${all.length} samples`, absolute: `${formatNumber(medianMs)} ms`, ratio: formatRatio(medianMs / MIN_FINALITY_MS) }
 }
 
 export function finality(): Report {
   return {
     title: 'Time to finality at 50 ms latency, virtual time',
-    ratioOf: `vs ${LEAST_MS} ms`,
+    ratioOf: `vs ${MIN_FINALITY_MS} ms`,
     rows: [row(4, [0, 0]), row(4, STANDARD.diskMs), row(10, STANDARD.diskMs)]
   }
 }

@@ -3,9 +3,9 @@
  * with a block every two seconds.
  */
 import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { MODEL_VRF } from '../src/sim/modelVrf'
-import { CALM, STANDARD } from '../src/sim/scenario'
+import { FAULT_FREE, STANDARD } from '../src/sim/scenario'
 import { Simulation } from '../src/sim/simulation'
 import type { Report } from './report'
 
@@ -15,18 +15,18 @@ const INTERVAL_MS = 2000
  * The first measurement is taken after WARM_UP_BLOCKS, when three snapshots exist and pruning has
  * begun. The second is taken BLOCKS later.
  */
-const WARM_UP = 200
+const WARM_UP_BLOCKS = 200
 const BLOCKS = 1800
 const TRANSFERS_PER_MINUTE = 12
 const HOUR_MS = 3_600_000
 
-const text = (bytes: number): string => `${(bytes / 1024).toFixed(0)} KiB`
+const formatKiB = (bytes: number): string => `${(bytes / 1024).toFixed(0)} KiB`
 
 export function growth(): Report {
   const simulation = new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       seed: 1,
       nodes: NODES,
       byzantine: 0,
@@ -34,22 +34,22 @@ export function growth(): Report {
       transfersPerMinute: TRANSFERS_PER_MINUTE,
       virtualMs: HOUR_MS * 4
     },
-    { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, cache: new VerificationCache() }
+    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, cache: new VerificationCache() }
   )
   const height = (): number => Math.min(...simulation.nodes.map(({ core }) => core.tree.final.height))
-  const reach = (wanted: number): void => {
+  const runToHeight = (wanted: number): void => {
     while (height() < wanted) simulation.runUntil(simulation.now + INTERVAL_MS * 8)
   }
   // Odd nodes prune and even nodes keep all blocks (src/sim/simNode.ts).
-  const used = (odd: number): number => Math.max(...simulation.nodes.filter(({ index }) => index % 2 === odd).map(({ store }) => store.usedBytes))
-  reach(WARM_UP)
-  const [from, started, before] = [height(), simulation.now, [used(0), used(1)] as const]
-  reach(from + BLOCKS)
+  const usedBytesOf = (parity: number): number => Math.max(...simulation.nodes.filter(({ index }) => index % 2 === parity).map(({ store }) => store.usedBytes))
+  runToHeight(WARM_UP_BLOCKS)
+  const [from, started, before] = [height(), simulation.now, [usedBytesOf(0), usedBytesOf(1)] as const]
+  runToHeight(from + BLOCKS)
   const hours = (simulation.now - started) / HOUR_MS
-  const row = (what: string, odd: 0 | 1) => ({
+  const row = (what: string, parity: 0 | 1) => ({
     what,
-    absolute: text(used(odd)),
-    ratio: `${((used(odd) - before[odd]) / hours / 1024 / 1024).toFixed(2)} MiB/h`
+    absolute: formatKiB(usedBytesOf(parity)),
+    ratio: `${((usedBytesOf(parity) - before[parity]) / hours / 1024 / 1024).toFixed(2)} MiB/h`
   })
   return {
     title: `Storage per node: ${NODES} nodes, ${height()} blocks, ${TRANSFERS_PER_MINUTE} transfers a minute`,

@@ -15,16 +15,16 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Status } from '../src/bridge/views'
 import { EMPTY_BATCH } from '../src/node/ports'
-import { freePort } from '../src/platform/headless/freePort'
+import { findFreePort } from '../src/platform/headless/freePort'
 import { openLevelStore } from '../src/platform/headless/levelStore'
 import { programFile } from '../scripts/lib/programs.mjs'
-import { figure, times } from './report'
+import { formatNumber, formatRatio } from './report'
 import type { Report } from './report'
 
 /** Enough to pass the first snapshot, which bounds what the server reads at start-up. */
-const OWN_BLOCKS = 150
-const MORE_BLOCKS = 400_000
-const AT_ONCE = 1000
+const REAL_BLOCKS = 150
+const FILLER_BLOCKS = 400_000
+const BLOCKS_PER_BATCH = 1000
 /**
  * The measurement begins once start-up garbage has been collected. It lasts six times the longest
  * interval between two of the server's store checks.
@@ -32,21 +32,21 @@ const AT_ONCE = 1000
 const SETTLING_MS = 20_000
 const MEASURED_MS = 60_000
 /** Memory is sampled rarely, because each sample costs the server a few milliseconds. */
-const MEMORY_EVERY_MS = 10_000
-const LOOK_EVERY_MS = 1000
+const MEMORY_SAMPLE_INTERVAL_MS = 10_000
+const POLL_INTERVAL_MS = 1000
 
-const started = async (data: string, ...options: string[]) => {
-  const port = await freePort()
+const spawnServer = async (data: string, ...options: string[]) => {
+  const port = await findFreePort()
   const child = spawn(process.execPath, [await programFile('server'), '--port', String(port), '--data', data, ...options], {
     stdio: ['ignore', 'ignore', 'inherit']
   })
   const read = (path: string) => fetch(`http://127.0.0.1:${port}/${path}`)
-  const until = async (holds: (status: Status) => boolean) => {
+  const until = async (condition: (status: Status) => boolean) => {
     for (;;) {
       const response = await read('api/status').catch(() => null)
-      if (response?.ok === true && holds((await response.json()) as Status)) return
+      if (response?.ok === true && condition((await response.json()) as Status)) return
       if (child.exitCode !== null) throw new Error('The server exited unexpectedly.')
-      await pause(LOOK_EVERY_MS)
+      await pause(POLL_INTERVAL_MS)
     }
   }
   const metric = async () => {
@@ -61,15 +61,15 @@ const started = async (data: string, ...options: string[]) => {
 }
 
 /** @returns the CPU use as a fraction of one core, and the peak memory in MB */
-async function idle(data: string) {
-  const { until, metric, stop } = await started(data, '--family', 'midnight', '--block-interval', '2000')
+async function measureIdle(data: string) {
+  const { until, metric, stop } = await spawnServer(data, '--family', 'midnight', '--block-interval', '2000')
   await until(({ room }) => room.blockIntervalMs === 2000)
   await pause(SETTLING_MS)
   const cpuSeconds = async () => (await metric())('process_cpu_seconds_total')
   const [before, at] = [await cpuSeconds(), performance.now()]
   let memory = 0
   while (performance.now() - at < MEASURED_MS) {
-    await pause(MEMORY_EVERY_MS)
+    await pause(MEMORY_SAMPLE_INTERVAL_MS)
     memory = Math.max(memory, (await metric())('process_resident_memory_bytes') / 1e6)
   }
   const share = ((await cpuSeconds()) - before) / ((performance.now() - at) / 1000)
@@ -77,32 +77,32 @@ async function idle(data: string) {
   return { share, memory }
 }
 
-async function fill(data: string) {
+async function addFillerBlocks(data: string) {
   const store = await openLevelStore(join(data, 'node'), null)
   const [block] = await store.range(1, 1)
-  for (let written = 0; written < MORE_BLOCKS; written += AT_ONCE)
-    await store.commit({ ...EMPTY_BATCH, blocks: Array.from({ length: AT_ONCE }, () => ({ ...block!, hash: randomBytes(32).toString('hex') })) })
+  for (let written = 0; written < FILLER_BLOCKS; written += BLOCKS_PER_BATCH)
+    await store.commit({ ...EMPTY_BATCH, blocks: Array.from({ length: BLOCKS_PER_BATCH }, () => ({ ...block!, hash: randomBytes(32).toString('hex') })) })
   await store.close()
 }
 
 export async function idleServer(): Promise<Report> {
   const data = await mkdtemp(join(tmpdir(), 'quorumble-idle-'))
   try {
-    const { until, stop } = await started(data, '--block-interval', '100')
-    await until(({ finalHeight }) => finalHeight >= OWN_BLOCKS)
+    const { until, stop } = await spawnServer(data, '--block-interval', '100')
+    await until(({ finalHeight }) => finalHeight >= REAL_BLOCKS)
     await stop()
-    const few = await idle(data)
-    await fill(data)
-    const many = await idle(data)
+    const few = await measureIdle(data)
+    await addFillerBlocks(data)
+    const many = await measureIdle(data)
     const row = (what: string, { share, memory }: typeof few) => ({
       what,
-      absolute: `${figure(share * 100)} % of a core, ${figure(memory)} MB`,
-      ratio: times(share / few.share)
+      absolute: `${formatNumber(share * 100)} % of a core, ${formatNumber(memory)} MB`,
+      ratio: formatRatio(share / few.share)
     })
     return {
       title: 'Idle server alone in its room, a block every 2 s',
       ratioOf: 'relative CPU time',
-      rows: [row('about 200 blocks', few), row(`${MORE_BLOCKS.toLocaleString('en')} more stored blocks`, many)]
+      rows: [row('about 200 blocks', few), row(`${FILLER_BLOCKS.toLocaleString('en')} more stored blocks`, many)]
     }
   } finally {
     await rm(data, { recursive: true })

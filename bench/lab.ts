@@ -7,9 +7,9 @@ import { runInNewContext } from 'node:vm'
 import type { LabScript } from '../src/bridge/lab'
 import { PIECE_MS } from '../src/bridge/lab'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { LabRuns } from '../src/sim/lab/labRuns'
-import { duration, figure, times } from './report'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { LabRunManager } from '../src/sim/lab/labRuns'
+import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report } from './report'
 
 const HOUR_MS = 3_600_000
@@ -17,26 +17,26 @@ const SCRIPT: LabScript = { family: 'midnight', mode: null, seed: 7, nodes: 5, a
 const MIB = 2 ** 20
 
 export async function lab(): Promise<Report> {
-  const runs = new LabRuns(async () => ({ fastVerify: createNodeFast(), fastSign: nodeFastSign, trustOwn: true, cache: new VerificationCache() }))
+  const runs = new LabRunManager(async () => ({ fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: true, cache: new VerificationCache() }))
   const opened = await runs.open(SCRIPT)
   if (!opened.ok) throw new Error(opened.message)
-  const begun = performance.now()
-  let half = 0
+  const startedAt = performance.now()
+  let memoryAtHalf = 0
   let messages = 0
   for (let until = PIECE_MS; until <= HOUR_MS; until += PIECE_MS) {
     const piece = await runs.play(opened.value.id, until)
     if (!piece.ok) throw new Error(piece.message)
     messages += piece.value.messages.kind.length
-    if (until === HOUR_MS / 2) half = used()
+    if (until === HOUR_MS / 2) memoryAtHalf = usedMemory()
   }
-  const playedMs = performance.now() - begun
-  const grown = used() - half
+  const elapsedMs = performance.now() - startedAt
+  const memoryGrowth = usedMemory() - memoryAtHalf
   return {
     title: `Lab: one hour with five nodes, ${messages} messages`,
     ratioOf: 'ratio',
     rows: [
-      { what: 'time to simulate the hour', absolute: duration(playedMs), ratio: `${times(HOUR_MS / playedMs)} real time` },
-      { what: 'memory added in the second half hour', absolute: `${figure(grown / MIB)} MiB`, ratio: `${figure(grown / half)} of the memory at 30 min` }
+      { what: 'time to simulate the hour', absolute: formatDuration(elapsedMs), ratio: `${formatRatio(HOUR_MS / elapsedMs)} real time` },
+      { what: 'memory added in the second half hour', absolute: `${formatNumber(memoryGrowth / MIB)} MiB`, ratio: `${formatNumber(memoryGrowth / memoryAtHalf)} of the memory at 30 min` }
     ]
   }
 }
@@ -44,7 +44,7 @@ export async function lab(): Promise<Report> {
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
-function used(): number {
+function usedMemory(): number {
   collectGarbage()
   return process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers
 }

@@ -6,32 +6,32 @@
  */
 import { MEMBERSHIP_OPEN } from '../src/core/consensus/validatorSet'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { MODEL_VRF } from '../src/sim/modelVrf'
-import { CALM, STANDARD } from '../src/sim/scenario'
+import { FAULT_FREE, STANDARD } from '../src/sim/scenario'
 import { Simulation } from '../src/sim/simulation'
-import { figure, times } from './report'
+import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
-const PEOPLE = 9
+const VISITORS = 9
 const SEEDS = [1, 2, 3]
 /** By this time every visitor has registered and is a validator. */
-const SEATED_MS = 80_000
+const JOIN_MS = 80_000
 const STEP_MS = 100
 /** A room without a final block for this long is reported as paused. */
-const GIVE_UP_MS = 40_000
+const TIMEOUT_MS = 40_000
 const BLOCK_MS = 2000
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
 
 /** @returns the virtual time until two more blocks are final, in ms */
-function pause(seed: number, leavers: number, polite: boolean): number {
+function measureStall(seed: number, leavers: number, withGoodbye: boolean): number {
   const simulation = new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       seed,
-      nodes: PEOPLE + 1,
+      nodes: VISITORS + 1,
       minCommittee: 4,
       heartbeatTtl: 16,
       membership: MEMBERSHIP_OPEN,
@@ -42,26 +42,26 @@ function pause(seed: number, leavers: number, polite: boolean): number {
     platform
   )
   const { rounds, tree } = simulation.nodes[0]!.core
-  simulation.runUntil(simulation.now + SEATED_MS)
+  simulation.runUntil(simulation.now + JOIN_MS)
   const voters = rounds.setAt(tree.final.height + 1)?.weights.size
-  if (voters !== PEOPLE + 1) throw new Error(`Expected ${PEOPLE + 1} validators, but the room has ${voters}.`)
+  if (voters !== VISITORS + 1) throw new Error(`Expected ${VISITORS + 1} validators, but the room has ${voters}.`)
   const leaving = Array.from({ length: leavers }, (_, i) => i + 1)
-  if (polite) {
+  if (withGoodbye) {
     for (const node of leaving) simulation.submit(node, { kind: 'leave' })
     simulation.runUntil(simulation.now + STEP_MS)
   }
   for (const node of leaving) simulation.crash(node, null)
   const [from, since] = [tree.final.height, simulation.now]
-  while (tree.final.height < from + 2 && simulation.now < since + GIVE_UP_MS) simulation.runUntil(simulation.now + STEP_MS)
+  while (tree.final.height < from + 2 && simulation.now < since + TIMEOUT_MS) simulation.runUntil(simulation.now + STEP_MS)
   return simulation.now - since
 }
 
-function row(leavers: number, polite: boolean): Row {
-  const longest = Math.max(...SEEDS.map(seed => pause(seed, leavers, polite)))
-  const how = polite ? 'close their tabs' : 'disappear without a goodbye'
+function row(leavers: number, withGoodbye: boolean): Row {
+  const longest = Math.max(...SEEDS.map(seed => measureStall(seed, leavers, withGoodbye)))
+  const how = withGoodbye ? 'close their tabs' : 'disappear without a goodbye'
   return {
-    what: `${leavers} of ${PEOPLE + 1} validators ${how}`,
-    ...(longest >= GIVE_UP_MS ? { absolute: 'paused', ratio: '' } : { absolute: `${figure(longest / 1000)} s`, ratio: times(longest / (2 * BLOCK_MS)) })
+    what: `${leavers} of ${VISITORS + 1} validators ${how}`,
+    ...(longest >= TIMEOUT_MS ? { absolute: 'paused', ratio: '' } : { absolute: `${formatNumber(longest / 1000)} s`, ratio: formatRatio(longest / (2 * BLOCK_MS)) })
   }
 }
 

@@ -15,9 +15,9 @@ import type { LightChain } from '../src/core/testing/lightChain'
 import { prove } from '../src/core/proof/prove'
 import { StateProof } from '../src/core/proof/schema'
 import { signerAt } from '../src/core/testing/network'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
 import { median } from './measure'
-import { duration, figure, times } from './report'
+import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const FOUNDERS = 30
@@ -25,9 +25,9 @@ const BLOCKS = 10_000
 const CHANGES = 10
 const SAMPLES = 5
 /** The most data that a phone should download before it shows the first value. */
-const CAP_BYTES = 64 * 1024
+const TARGET_BYTES = 64 * 1024
 
-interface Way {
+interface SyncResult {
   bytes: number
   headers: number
   ms: number
@@ -38,12 +38,12 @@ interface Way {
  * Requests headers as a light node does. The time includes decoding, hashing and all signature
  * checks.
  */
-function follow(chain: LightChain, from: TrustedState): Way {
-  const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+function syncFrom(chain: LightChain, from: TrustedState): SyncResult {
+  const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
   const began = performance.now()
   const sync = new HeaderSync(chain.network, from)
   let bytes = 0
-  for (let query = sync.wants; query !== null; query = sync.wants) {
+  for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
     const { above, height } = query
     const later = chain.headers.filter(({ header }) => header.height > above)
     const answer = later.filter(({ header }) => header.height <= height).at(-1) ?? later[0]
@@ -54,7 +54,7 @@ function follow(chain: LightChain, from: TrustedState): Way {
       const inspected = inspectStateHeader(chain.network, header)
       assert(inspected.ok && inspected.value.checks.every(check => verifier.verify(check)), 'a state header of the test chain is invalid')
     }
-    assert(sync.take(header).ok, 'a state header does not follow from the previous one')
+    assert(sync.handleAnswer(header).ok, 'a state header does not follow from the previous one')
   }
   return { bytes, headers: sync.outcome.steps.length, ms: performance.now() - began, trusted: sync.outcome.trusted }
 }
@@ -66,19 +66,19 @@ export function light(): Report {
     ['all 30 replaced at each of 10 changes', FOUNDERS]
   ] as const) {
     const chain = createLightChain({ founders: FOUNDERS, blocks: BLOCKS, changes: CHANGES, replaced })
-    const cold = Array.from({ length: SAMPLES }, () => follow(chain, genesisTrust(chain.genesis)))
+    const cold = Array.from({ length: SAMPLES }, () => syncFrom(chain, genesisTrust(chain.genesis)))
     const first = cold[0]!
     const before = chain.headers.at(-2)!
-    const kept = inspectStateHeader(chain.network, before)
-    assert(kept.ok, 'the checkpoint header is invalid')
-    const warm = Array.from({ length: SAMPLES }, () => follow(chain, kept.value.state))
-    rows.push({ what: `${name}: ${first.headers} state headers`, absolute: `${figure(first.bytes / 1024)} KiB`, ratio: times(first.bytes / CAP_BYTES) })
-    rows.push({ what: '  verified from genesis', absolute: duration(median(cold.map(({ ms }) => ms))), ratio: '' })
-    rows.push({ what: '  one new header after an earlier run', absolute: duration(median(warm.map(({ ms }) => ms))), ratio: '' })
+    const checkpoint = inspectStateHeader(chain.network, before)
+    assert(checkpoint.ok, 'the checkpoint header is invalid')
+    const warm = Array.from({ length: SAMPLES }, () => syncFrom(chain, checkpoint.value.state))
+    rows.push({ what: `${name}: ${first.headers} state headers`, absolute: `${formatNumber(first.bytes / 1024)} KiB`, ratio: formatRatio(first.bytes / TARGET_BYTES) })
+    rows.push({ what: '  verified from genesis', absolute: formatDuration(median(cold.map(({ ms }) => ms))), ratio: '' })
+    rows.push({ what: '  one new header after an earlier run', absolute: formatDuration(median(warm.map(({ ms }) => ms))), ratio: '' })
     const proof = prove(chain.network.networkId, chain.headers.at(-1)!, chain.state, { kind: 'agent', key: signerAt(3).publicKey }, () => null)
     assert(proof.ok, 'the agent to prove is not registered')
     const { length } = encode(StateProof, proof.value)
-    rows.push({ what: '  one agent with its proof and state header', absolute: `${figure(length / 1024)} KiB`, ratio: times(length / CAP_BYTES) })
+    rows.push({ what: '  one agent with its proof and state header', absolute: `${formatNumber(length / 1024)} KiB`, ratio: formatRatio(length / TARGET_BYTES) })
   }
   return { title: `Light client: ${FOUNDERS} validators, ${CHANGES} validator set changes, ${BLOCKS} blocks`, ratioOf: 'vs 64 KiB', rows }
 }

@@ -51,7 +51,7 @@ export function cpuTimeOnce(run: () => void): number {
  * @param budgetMs The wall-clock time for all candidates together.
  * @returns each candidate's lower-quartile time per call in ms, in input order
  */
-export function takeTurns(candidates: readonly (() => void)[], budgetMs: number, time = timeOnce): number[] {
+export function timeInterleaved(candidates: readonly (() => void)[], budgetMs: number, time = timeOnce): number[] {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) for (const candidate of candidates) candidate()
   const times = candidates.map((): number[] => [])
   const until = nowMs() + budgetMs
@@ -67,7 +67,7 @@ export function takeTurns(candidates: readonly (() => void)[], budgetMs: number,
  * @param before Runs untimed before each round, for example to create inputs that no cache has
  *   seen.
  */
-export async function takeTurnsAsync(
+export async function timeInterleavedAsync(
   candidates: readonly (() => void | Promise<void>)[],
   budgetMs: number,
   before: (round: number) => void | Promise<void> = () => undefined

@@ -13,70 +13,70 @@ import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import { compose, signerAt } from '../src/core/testing/network'
 import { buildBlock } from '../src/core/chain/execute'
-import { AgentLife, momentOf, qualityOf } from '../src/node/social/agentLife'
-import { NodeTable } from '../src/node/testing/table'
-import { askerOf, readWish } from '../src/node/wishes/table'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
-import { takeTurns } from './measure'
-import { duration, times } from './report'
+import { SocialAgent, socialMomentOf, draftQuality } from '../src/node/social/agentLife'
+import { TestCluster } from '../src/node/testing/table'
+import { requesterOf, parseIntent } from '../src/node/wishes/table'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { timeInterleaved } from './measure'
+import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 const NODES = 4
 /** Virtual time during which the nodes fill the chain with memes. */
-const LIVED_MS = 120_000
+const WARM_UP_MS = 120_000
 const TRANSACTIONS = 100
 const BUDGET_MS = 4_000
 
 export function memes(): Report {
-  const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
-  const table = new NodeTable({ verify: check => verifier.verify(check), founders: NODES, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
+  const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: NODES, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
   const config = {
     ...DEFAULT_CONFIG,
     meme: { ...DEFAULT_CONFIG.meme, enabled: true, qualityThreshold: 0, creationStrategy: 'adaptive' as const },
     social: { ...DEFAULT_CONFIG.social, influenceThreshold: 0 }
   }
-  const lives = table.cores.map((core, node) => {
-    table.give(node, { type: 'configure', config })
-    return new AgentLife(core)
+  const agents = cluster.cores.map((core, node) => {
+    cluster.give(node, { type: 'configure', config })
+    return new SocialAgent(core)
   })
-  for (let left = LIVED_MS; left > 0; left -= 500) {
-    for (const [node, life] of lives.entries())
-      for (const intent of life.step()) {
-        const parsed = intent.kind === 'meme' || intent.kind === 'react' ? readWish(intent, askerOf(table.cores[node]!)) : null
-        if (parsed?.ok === true) table.submit(node, parsed.value)
+  for (let left = WARM_UP_MS; left > 0; left -= 500) {
+    for (const [node, agent] of agents.entries())
+      for (const intent of agent.step()) {
+        const parsed = intent.kind === 'meme' || intent.kind === 'react' ? parseIntent(intent, requesterOf(cluster.cores[node]!)) : null
+        if (parsed?.ok === true) cluster.submit(node, parsed.value)
       }
-    table.run(500)
+    cluster.run(500)
   }
-  const core = table.cores[0]!
+  const core = cluster.cores[0]!
   const head = core.head()
   const state = head.state!
   const own = state.agent(core.publicKey)!
-  const moment = momentOf(core, head, state, own)
+  const moment = socialMomentOf(core, head, state, own)
   if (moment.memes.length < 8) throw new Error(`expected at least 8 memes on the chain, found ${moment.memes.length}`)
   let draw = 0
-  const chance = (_label: string, below: number): number => (draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648) % below
-  const view = { moment, preferences: preferencesOf(config, moment), chance }
+  const random = (_label: string, below: number): number => (draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648) % below
+  const view = { moment, preferences: preferencesOf(config, moment), chance: random }
   const rewards = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 1 }])) as Rewards
   const signer = signerAt(0)
   const transfers = Array.from({ length: TRANSACTIONS }, (_, i) => compose.transfer(core.networkId, signer, own.nonce + i, signerAt(1).publicKey, 1n))
-  const ways: [what: string, run: () => unknown][] = [
+  const cases: [what: string, run: () => unknown][] = [
     [
       `build and sign a block of ${TRANSACTIONS} transfers, including roots`,
       () => buildBlock(core.rules, state, head.hashBytes, signer, { rank: 0, claim: new Uint8Array(0) }, state.timestamp + 2000, transfers)
     ],
-    ['read the state of the room', () => momentOf(core, head, state, own)],
+    ['read the state of the room', () => socialMomentOf(core, head, state, own)],
     ...PLAIN_STRATEGIES.map((strategy): [string, () => unknown] => [
       `draft and score a meme (${strategy})`,
-      () => makeMeme({ ...config.meme }, strategy, rewards, view, draft => qualityOf(core, draft))
+      () => makeMeme({ ...config.meme }, strategy, rewards, view, draft => draftQuality(core, draft))
     ])
   ]
-  const measured = takeTurns(
-    ways.map(([, run]) => run),
+  const measured = timeInterleaved(
+    cases.map(([, run]) => run),
     BUDGET_MS
   )
   return {
     title: `Memes: ${moment.memes.length} on the chain, ${NODES} agents`,
     ratioOf: 'vs the block',
-    rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
+    rows: cases.map(([what], i) => ({ what, absolute: formatDuration(measured[i]!), ratio: formatRatio(measured[i]! / measured[0]!) }))
   }
 }

@@ -12,11 +12,11 @@ import sodium from 'libsodium-wrappers-sumo'
 import { plotPages } from '../src/core/pages/pages'
 import { MemoryFolder } from '../src/node/plots/memoryFolder'
 import { PlotFile } from '../src/node/plots/plotFile'
-import type { Looker, PageMaker } from '../src/node/plots/plotFile'
+import type { LeafScanner, PageGenerator } from '../src/node/plots/plotFile'
 import type { PlotThread } from '../src/node/plots/plotService'
 import { openPlotFolder } from '../src/platform/headless/plotFolder'
-import { takeTurns, takeTurnsAsync } from './measure'
-import { duration, times } from './report'
+import { timeInterleaved, timeInterleavedAsync } from './measure'
+import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 const BUDGET_MS = 8_000
@@ -29,78 +29,78 @@ const PART_PAGES = 1024
 
 const owner = new Uint8Array(32).fill(1)
 const seed = new Uint8Array(32).fill(2)
-const never = async (): Promise<boolean> => false
+const neverCancel = async (): Promise<boolean> => false
 
 /** The baseline: libsodium's scrypt with the same table size, called once per page. */
-function byLibrary(): void {
+function scryptWithLibsodium(): void {
   for (let page = 0; page < PAGES; page++) sodium.crypto_pwhash_scryptsalsa208sha256_ll(owner, seed, 512, 2, 1, 256)
 }
 
 /** Starts a plot worker thread like the server's. */
-function beginThread(folder: string): { thread: PlotThread; end: () => void } {
+function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
   const worker = new Worker(new URL('../headless/plotEntry.mjs', import.meta.url), { workerData: { folder, port: port2 }, transferList: [port2] })
   return { thread: wrap<PlotThread>(port1 as unknown as Endpoint), end: () => (port1.close(), void worker.terminate()) }
 }
 
 /** @returns the time per page with `count` threads, in ms */
-async function withThreads(count: number, folder: string): Promise<number> {
-  const threads = Array.from({ length: count }, () => beginThread(folder))
-  const makers = threads.map(
-    ({ thread }): PageMaker =>
+async function timeGeneration(count: number, folder: string): Promise<number> {
+  const threads = Array.from({ length: count }, () => startPlotThread(folder))
+  const generators = threads.map(
+    ({ thread }): PageGenerator =>
       (...wanted) =>
         thread.pages(...wanted)
   )
   const round = async (): Promise<void> => {
-    await Promise.all(makers.map(async make => make(owner, seed, 0, PART_PAGES)))
+    await Promise.all(generators.map(async generate => generate(owner, seed, 0, PART_PAGES)))
   }
-  const [ms = NaN] = await takeTurnsAsync([round], BUDGET_MS / 4)
+  const [ms = NaN] = await timeInterleavedAsync([round], BUDGET_MS / 4)
   for (const thread of threads) thread.end()
   return ms / (count * PART_PAGES)
 }
 
 /** Times scans of the same plot on disk and in memory. */
-async function answers(folder: string, pageMs: number): Promise<{ disk: number; memory: number; together: number; computed: number }> {
+async function timeScans(folder: string, pageMs: number): Promise<{ disk: number; memory: number; twoThreads: number; computed: number }> {
   const onDisk = await PlotFile.begin(await (await openPlotFolder(folder)).open('bench.plot'), { owner, seed, leaves: LEAVES })
-  await onDisk.make(never)
+  await onDisk.make(neverCancel)
   const memory = new MemoryFolder()
   const copy = await memory.open('bench.plot')
-  for (let at = 0; at < onDisk.bytes; at += 1 << 20) await copy.write(at, await onDisk.disk.read(at, 1 << 20))
+  for (let at = 0; at < onDisk.bytes; at += 1 << 20) await copy.write(at, await onDisk.handle.read(at, 1 << 20))
   const inMemory = await PlotFile.open(copy)
   let challenge = new Uint8Array(32)
-  const ask = (plot: PlotFile, lookers?: Looker[]) => async (): Promise<void> => {
-    await plot.answer(challenge, never, 0, { kind: 'full' }, lookers)
+  const scan = (plot: PlotFile, scanners?: LeafScanner[]) => async (): Promise<void> => {
+    await plot.answer(challenge, neverCancel, 0, { kind: 'full' }, scanners)
   }
-  const threads = [beginThread(folder), beginThread(folder)]
-  const lookers = threads.map(
-    ({ thread }): Looker =>
+  const threads = [startPlotThread(folder), startPlotThread(folder)]
+  const scanners = threads.map(
+    ({ thread }): LeafScanner =>
       (...wanted) =>
-        thread.look(...wanted)
+        thread.scan(...wanted)
   )
-  const [disk = NaN, fromMemory = NaN, together = NaN] = await takeTurnsAsync([ask(onDisk), ask(inMemory), ask(onDisk, lookers)], BUDGET_MS, round => {
+  const [disk = NaN, fromMemory = NaN, twoThreads = NaN] = await timeInterleavedAsync([scan(onDisk), scan(inMemory), scan(onDisk, scanners)], BUDGET_MS, round => {
     challenge = new Uint8Array(32).fill(round + 3)
   })
   for (const thread of threads) thread.end()
-  await onDisk.disk.close()
-  return { disk, memory: fromMemory, together, computed: (pageMs * LEAVES) / 8 }
+  await onDisk.handle.close()
+  return { disk, memory: fromMemory, twoThreads, computed: (pageMs * LEAVES) / 8 }
 }
 
 export async function plots(): Promise<Report> {
   await sodium.ready
   const folder = await mkdtemp(join(tmpdir(), 'quorumble-bench-'))
   try {
-    const [own = NaN, library = NaN] = takeTurns([() => plotPages(owner, seed, 0, PAGES), byLibrary], BUDGET_MS).map(ms => ms / PAGES)
-    const [one, two] = [await withThreads(1, folder), await withThreads(2, folder)]
-    const { disk, memory, together, computed } = await answers(folder, own)
+    const [own = NaN, library = NaN] = timeInterleaved([() => plotPages(owner, seed, 0, PAGES), scryptWithLibsodium], BUDGET_MS).map(ms => ms / PAGES)
+    const [one, two] = [await timeGeneration(1, folder), await timeGeneration(2, folder)]
+    const { disk, memory, twoThreads, computed } = await timeScans(folder, own)
     return {
       title: `Plots of ${LEAVES / 32_768} MiB`,
       ratioOf: 'comparison',
       rows: [
-        { what: 'generating a page of eight leaves', absolute: duration(own), ratio: `${times(library / own)} as fast as libsodium` },
-        { what: `generating on two threads (${availableParallelism()} cores)`, absolute: duration(two), ratio: `${times(one / two)} as fast as one` },
-        { what: 'scanning from disk', absolute: duration(disk), ratio: `${times(memory / disk)} as fast as from memory` },
-        { what: 'scanning on two threads', absolute: duration(together), ratio: `${times(disk / together)} as fast as one` },
-        { what: 'recomputing all leaves instead', absolute: duration(computed), ratio: `${times(computed / disk)} the time of a scan` }
+        { what: 'generating a page of eight leaves', absolute: formatDuration(own), ratio: `${formatRatio(library / own)} as fast as libsodium` },
+        { what: `generating on two threads (${availableParallelism()} cores)`, absolute: formatDuration(two), ratio: `${formatRatio(one / two)} as fast as one` },
+        { what: 'scanning from disk', absolute: formatDuration(disk), ratio: `${formatRatio(memory / disk)} as fast as from memory` },
+        { what: 'scanning on two threads', absolute: formatDuration(twoThreads), ratio: `${formatRatio(disk / twoThreads)} as fast as one` },
+        { what: 'recomputing all leaves instead', absolute: formatDuration(computed), ratio: `${formatRatio(computed / disk)} the time of a scan` }
       ]
     }
   } finally {

@@ -18,11 +18,11 @@ const JOIN_MS = 60_000
  * Counted from the start of the last tab. The slower presets propose a block only every ten
  * seconds.
  */
-const PATIENCE_MS = 900_000
+const TIMEOUT_MS = 900_000
 /** How often each tab sends a transfer during the run. */
-const TRANSFER_EVERY_MS = 1500
+const TRANSFER_INTERVAL_MS = 1500
 
-export interface TabFigures {
+export interface TabStats {
   readonly preset: PresetName
   readonly made: number
   readonly accepted: number
@@ -38,7 +38,7 @@ export interface TabFigures {
 }
 
 export interface PresetTabs {
-  readonly figures: readonly TabFigures[]
+  readonly stats: readonly TabStats[]
   readonly heights: number
   /** The number of WebRTC connections of each tab at the end. */
   readonly direct: readonly number[]
@@ -51,7 +51,7 @@ interface AgentSlice {
   social: { influence: number; counts: { memes: number; proposed: number; accepted: number; gestures: number } } | null
 }
 
-const agentOf = (page: Page): Promise<AgentSlice> =>
+const readAgentSlice = (page: Page): Promise<AgentSlice> =>
   page.evaluate(
     () =>
       new Promise<AgentSlice>(resolve => {
@@ -64,14 +64,14 @@ const agentOf = (page: Page): Promise<AgentSlice> =>
       })
   )
 
-async function start(browser: Browser, url: string, preset: PresetName): Promise<Page> {
+async function startTab(browser: Browser, url: string, preset: PresetName): Promise<Page> {
   const page = await openPage(await browser.newContext({ reducedMotion: 'reduce' }), `${url}/#/agent`)
   await page.getByRole('radio', { name: new RegExp(`^${preset}`, 'i') }).check({ force: true })
   await page.getByRole('button', { name: 'Join and run it' }).click()
   await waitForStatus(page, `a live node for ${preset}`, ({ agentId }) => agentId !== '', JOIN_MS)
   await waitFor(
     `the ${preset} preset to run`,
-    () => agentOf(page),
+    () => readAgentSlice(page),
     ({ program }) => program === 'own',
     JOIN_MS
   )
@@ -99,7 +99,7 @@ const transfer = (page: Page): Promise<void> =>
     if (to !== null) await api.submit({ kind: 'transfer', to, amount: '0.01' })
   })
 
-function figuresOf(preset: PresetName, { metrics, social }: AgentSlice): TabFigures {
+function statsOf(preset: PresetName, { metrics, social }: AgentSlice): TabStats {
   const { memes, proposed, accepted, gestures } = social?.counts ?? { memes: 0, proposed: 0, accepted: 0, gestures: 0 }
   return {
     preset,
@@ -120,32 +120,32 @@ function figuresOf(preset: PresetName, { metrics, social }: AgentSlice): TabFigu
  * @param blocks The number of final blocks that each preset must reach.
  * @throws Error if the run times out
  */
-export async function runPresetTabs(blocks: number, say: (line: string) => void): Promise<PresetTabs> {
+export async function runPresetTabs(blocks: number, log: (line: string) => void): Promise<PresetTabs> {
   const server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
   const browser = await launchBrowser()
   try {
     const pages: Page[] = []
-    for (const preset of PRESETS) pages.push(await start(browser, server.url, preset))
+    for (const preset of PRESETS) pages.push(await startTab(browser, server.url, preset))
     let sent = 0
-    const looks = await waitFor(
+    const agentSlices = await waitFor(
       `${blocks} final blocks from each preset`,
       async () => {
         const now = Date.now()
-        if (now - sent >= TRANSFER_EVERY_MS) {
+        if (now - sent >= TRANSFER_INTERVAL_MS) {
           sent = now
           await Promise.all(pages.map(transfer))
-          say((await Promise.all(pages.map(agentOf))).map(({ metrics }, i) => `${PRESETS[i]!} ${metrics.accepted}`).join(', '))
+          log((await Promise.all(pages.map(readAgentSlice))).map(({ metrics }, i) => `${PRESETS[i]!} ${metrics.accepted}`).join(', '))
         }
-        return Promise.all(pages.map(agentOf))
+        return Promise.all(pages.map(readAgentSlice))
       },
       agents => agents.every(({ metrics }) => metrics.accepted >= blocks),
-      PATIENCE_MS
+      TIMEOUT_MS
     )
     const states = await Promise.all(pages.map(page => waitForStatus(page, 'the status at the end of the run', () => true, JOIN_MS)))
     const errors = pages.flatMap(page => consoleOf(page).filter(line => /^(error|uncaught)/.test(line)))
     if (errors.length > 0) throw new Error(`A tab logged an error: ${errors[0]!}`)
     return {
-      figures: looks.map((agent, i) => figuresOf(PRESETS[i]!, agent)),
+      stats: agentSlices.map((agent, i) => statsOf(PRESETS[i]!, agent)),
       heights: Math.max(...states.map(({ finalHeight }) => finalHeight)),
       direct: states.map(({ peers }) => peers.filter(({ transport }) => transport === 'webrtc').length)
     }

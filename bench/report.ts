@@ -15,22 +15,22 @@ export interface Report {
 }
 
 /** Formats a number with three significant digits and no exponent: 0.0712, 3.41, 128, 15400. */
-export function figure(value: number): string {
+export function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '–'
   const rounded = Number(value.toPrecision(3))
   return Math.abs(rounded) >= 100 ? rounded.toFixed(0) : rounded.toPrecision(3)
 }
 
 /** Formats a duration in s, ms or µs, depending on its size. */
-export function duration(ms: number): string {
-  if (ms >= 1000) return `${figure(ms / 1000)} s`
-  return ms >= 1 ? `${figure(ms)} ms` : `${figure(ms * 1000)} µs`
+export function formatDuration(ms: number): string {
+  if (ms >= 1000) return `${formatNumber(ms / 1000)} s`
+  return ms >= 1 ? `${formatNumber(ms)} ms` : `${formatNumber(ms * 1000)} µs`
 }
 
-export const times = (ratio: number): string => `${figure(ratio)} ×`
+export const formatRatio = (ratio: number): string => `${formatNumber(ratio)} ×`
 
 /** Formats a report as a table with right-aligned numbers. */
-export function format({ title, ratioOf, rows }: Report): string {
+export function formatReport({ title, ratioOf, rows }: Report): string {
   const table = [{ what: title, absolute: '', ratio: ratioOf }, ...rows]
   const width = (pick: (row: Row) => string) => Math.max(...table.map(row => pick(row).length))
   const [what, absolute, ratio] = [width(row => row.what) + 2, width(row => row.absolute), width(row => row.ratio)]

@@ -5,9 +5,9 @@
  */
 import { availableParallelism, cpus } from 'node:os'
 import { parseArgs } from 'node:util'
-import { ensurePage } from '../scripts/lib/page.mjs'
+import { ensurePageBuilt } from '../scripts/lib/page.mjs'
 import { block } from './block'
-import { card } from './card'
+import { gpu } from './card'
 import { classroom } from './classroom'
 import { codec } from './codec'
 import { finality } from './finality'
@@ -18,9 +18,9 @@ import { leaving } from './leaving'
 import { light } from './light'
 import { memes } from './memes'
 import { plots } from './plots'
-import { format } from './report'
+import { formatReport } from './report'
 import type { Report } from './report'
-import { seats } from './seats'
+import { votingWeight } from './seats'
 import { signatures } from './signatures'
 import { simulator } from './simulator'
 import { state } from './state'
@@ -32,18 +32,18 @@ import { tabSimulator } from './tabSimulator'
 import { tabTasks } from './tabTasks'
 import { witness } from './witness'
 
-const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
+const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   signatures,
   block,
   state,
   sync,
-  growth,
+  blockCountDelta: growth,
   idle: idleServer,
   codec,
   memes,
   plots,
-  card,
-  seats,
+  card: gpu,
+  seats: votingWeight,
   simulator,
   lab,
   'tab-lab': tabLab,
@@ -59,19 +59,19 @@ const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** Benchmarks for which the page is built first. */
-const IN_TABS = ['tab-lab', 'tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
+const NEEDS_BUILT_PAGE = ['tab-lab', 'tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
 
 const { values } = parseArgs({ options: { only: { type: 'string' } } })
-const names = values.only === undefined ? Object.keys(SUBJECTS) : [values.only]
-const unknown = names.find(name => !(name in SUBJECTS))
+const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
+const unknown = names.find(name => !(name in BENCHMARKS))
 if (unknown !== undefined) {
-  console.error(`Unknown benchmark "${unknown}". Choose one of: ${Object.keys(SUBJECTS).join(', ')}.`)
+  console.error(`Unknown benchmark "${unknown}". Choose one of: ${Object.keys(BENCHMARKS).join(', ')}.`)
   process.exit(2)
 }
 
-if (names.some(name => IN_TABS.includes(name))) ensurePage('npm run bench')
+if (names.some(name => NEEDS_BUILT_PAGE.includes(name))) ensurePageBuilt('npm run bench')
 console.log(`Node ${process.version}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown processor'}\n`)
 for (const name of names) {
-  const report = await SUBJECTS[name]?.()
-  if (report !== undefined) console.log(`${format(report)}\n`)
+  const report = await BENCHMARKS[name]?.()
+  if (report !== undefined) console.log(`${formatReport(report)}\n`)
 }

@@ -5,7 +5,7 @@
  */
 import { MAX_BLOCK_SHARES, MAX_SHARES } from '../src/core/limits'
 import { PAGE_PARTS } from '../src/core/space'
-import { afterBlock, NO_SPACE, pagesIn, withShares } from '../src/core/state/provedSpace'
+import { ledgerAfterBlock, EMPTY_SPACE_LEDGER, pagesByAgent, withShares } from '../src/core/state/provedSpace'
 import { Random } from '../src/sim/random'
 import type { Report } from './report'
 
@@ -28,18 +28,18 @@ const OWNERS: readonly [part: number, others: number, censors: boolean][] = [
 ]
 
 /** Returns a uniform random number in the open interval (0, 1). */
-const draw = (random: Random): number => (random.uint32() + 0.5) / 2 ** 32
+const uniform = (random: Random): number => (random.uint32() + 0.5) / 2 ** 32
 
 /** Samples a Poisson distribution. */
-function happens(mean: number, random: Random): number {
+function poisson(mean: number, random: Random): number {
   // Use the normal approximation for a large mean.
-  if (mean > 60) return Math.max(0, Math.round(mean + Math.sqrt(-2 * mean * Math.log(draw(random))) * Math.cos(2 * Math.PI * draw(random))))
+  if (mean > 60) return Math.max(0, Math.round(mean + Math.sqrt(-2 * mean * Math.log(uniform(random))) * Math.cos(2 * Math.PI * uniform(random))))
   let count = 0
-  for (let left = draw(random), end = Math.exp(-mean); left > end; left *= draw(random)) count++
+  for (let left = uniform(random), end = Math.exp(-mean); left > end; left *= uniform(random)) count++
   return count
 }
 
-interface Votes {
+interface WeightStats {
   mean: number
   /** The standard deviation divided by the mean. */
   error: number
@@ -47,46 +47,46 @@ interface Votes {
   third: number
 }
 
-function votesOf(part: number, others: number, censors: boolean): Votes {
+function simulateOwner(fraction: number, others: number, censors: boolean): WeightStats {
   const random = new Random(1)
-  const pages = [PAGES * part, ...Array<number>(others).fill((PAGES * (1 - part)) / others)]
-  const seen = { count: 0, sum: 0, squares: 0 }
+  const pages = [PAGES * fraction, ...Array<number>(others).fill((PAGES * (1 - fraction)) / others)]
+  const samples = { count: 0, sum: 0, squares: 0 }
   let third = 0
   for (let room = 0; room < ROOMS; room++) {
-    let ledger = NO_SPACE
-    let hadThird = false
+    let ledger = EMPTY_SPACE_LEDGER
+    let reachedThird = false
     for (let height = 1; height <= BLOCKS; height++) {
       const { difficulty } = ledger
       for (const [agent, own] of pages.entries()) {
-        if (censors && agent > 0 && draw(random) < part ** 2) continue
-        const found = Math.min(MAX_SHARES, happens((own * PAGE_PARTS) / difficulty, random))
+        if (censors && agent > 0 && uniform(random) < fraction ** 2) continue
+        const found = Math.min(MAX_SHARES, poisson((own * PAGE_PARTS) / difficulty, random))
         if (found > 0 && ledger.counted + found <= MAX_BLOCK_SHARES) ledger = withShares(ledger, agent, height, found, difficulty)
       }
-      ledger = afterBlock(ledger, height)
+      ledger = ledgerAfterBlock(ledger, height)
       if (ledger.decides === 0) continue
-      const weights = pagesIn(ledger)
+      const weights = pagesByAgent(ledger)
       const votes = (weights.get(0) ?? 0) / [...weights.values()].reduce((sum, weight) => sum + weight, 0)
-      seen.count++
-      seen.sum += votes
-      seen.squares += votes ** 2
-      hadThird ||= 3 * votes >= 1
+      samples.count++
+      samples.sum += votes
+      samples.squares += votes ** 2
+      reachedThird ||= 3 * votes >= 1
     }
-    if (hadThird) third++
+    if (reachedThird) third++
   }
-  const mean = seen.sum / seen.count
-  return { mean, error: Math.sqrt(seen.squares / seen.count - mean ** 2) / mean, third }
+  const mean = samples.sum / samples.count
+  return { mean, error: Math.sqrt(samples.squares / samples.count - mean ** 2) / mean, third }
 }
 
 const percent = (value: number): string => `${(100 * value).toFixed(1)} %`
 
-export function seats(): Report {
+export function votingWeight(): Report {
   return {
     title: `Voting weight of one owner in ${ROOMS} rooms of ${BLOCKS} blocks`,
     ratioOf: 'rooms where it reached a third',
-    rows: OWNERS.map(([part, others, censors]) => {
-      const { mean, error, third } = votesOf(part, others, censors)
+    rows: OWNERS.map(([fraction, others, censors]) => {
+      const { mean, error, third } = simulateOwner(fraction, others, censors)
       return {
-        what: `${percent(part)} of the space${censors ? ', censors the shares of others' : ''}`,
+        what: `${percent(fraction)} of the space${censors ? ', censors the shares of others' : ''}`,
         absolute: `${percent(mean)} of the weight ± ${percent(error)} (relative)`,
         ratio: `${third}`
       }

@@ -6,16 +6,16 @@ import { createSigner } from '../src/core/crypto/ed25519'
 import type { SignatureCheck } from '../src/core/crypto/ed25519'
 import { createInsecureSigner } from '../src/core/crypto/insecureSigner'
 import { NOBLE_CURVE } from '../src/core/crypto/publicCurve'
-import { hashToScalar, numberBytes } from '../src/core/crypto/scalars'
+import { hashToScalar, bigIntToBytes } from '../src/core/crypto/scalars'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import type { SyncFastVerifier } from '../src/core/crypto/verifier'
 import { verifyVrf } from '../src/core/crypto/vrf'
 import { voteBytes } from '../src/core/signing'
 import { createNetwork, voteFor } from '../src/core/testing/network'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { cpuTimeOnce, takeTurns } from './measure'
-import { duration, times } from './report'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { cpuTimeOnce, timeInterleaved } from './measure'
+import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 /**
@@ -29,7 +29,7 @@ const BUDGET_MS = 20_000
  * Creates one vote per validator, each for a different height. Votes are the signatures that a node
  * verifies most often.
  */
-function votes(): SignatureCheck[] {
+function createVoteChecks(): SignatureCheck[] {
   const network = createNetwork(SIGNATURES)
   return network.signers.map((signer, i) => {
     const vote = voteFor(network, signer, { height: i + 1, hashBytes: network.networkId })
@@ -44,19 +44,19 @@ function checkAll(checks: readonly SignatureCheck[], fast: SyncFastVerifier | nu
 
 /** Performs the curve arithmetic of one verification as it is done without WebAssembly. */
 function commitWithLibrary({ publicKey, message, signature }: SignatureCheck): void {
-  NOBLE_CURVE.keyCommitment(signature.subarray(32), numberBytes(hashToScalar(signature.subarray(0, 32), publicKey, message)), publicKey)
+  NOBLE_CURVE.keyCommitment(signature.subarray(32), bigIntToBytes(hashToScalar(signature.subarray(0, 32), publicKey, message)), publicKey)
 }
 
 export function signatures(): Report {
-  const checks = votes()
+  const checks = createVoteChecks()
   const forged = checks.map((check, i) => ({ ...check, message: checks[(i + 1) % SIGNATURES]!.message }))
-  const fast = createNodeFast()
+  const fast = createNodeFastVerifier()
   const warm = new VerificationCache()
   const seed = new Uint8Array(32).fill(1)
   const [tab, server, simulator] = [createSigner(seed), createSigner(seed, nodeFastSign), createInsecureSigner(seed)]
   const messages = checks.map(check => check.message)
   const proofs = messages.map(message => tab.prove(message))
-  const ways: [what: string, run: () => void][] = [
+  const cases: [what: string, run: () => void][] = [
     ['verify: node:crypto', () => checkAll(checks, fast, true)],
     ['verify: own WebAssembly', () => checkAll(checks, null, true)],
     ['verify: @noble/ed25519', () => checks.forEach(commitWithLibrary)],
@@ -69,14 +69,14 @@ export function signatures(): Report {
     ['VRF prove: own WebAssembly (simulator)', () => messages.forEach(message => simulator.prove(message))],
     ['VRF verify: own WebAssembly', () => messages.forEach((message, i) => verifyVrf(tab.publicKey, message, proofs[i]!))]
   ]
-  const measured = takeTurns(
-    ways.map(([, run]) => run),
+  const measured = timeInterleaved(
+    cases.map(([, run]) => run),
     BUDGET_MS,
     cpuTimeOnce
   ).map(ms => ms / SIGNATURES)
   return {
     title: 'Signatures and VRF proofs: CPU time of one operation',
     ratioOf: 'vs node:crypto verify',
-    rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
+    rows: cases.map(([what], i) => ({ what, absolute: formatDuration(measured[i]!), ratio: formatRatio(measured[i]! / measured[0]!) }))
   }
 }

@@ -2,11 +2,11 @@
  * Measures how fast the simulator advances virtual time on one thread, with real nodes that encode,
  * sign and verify every message.
  */
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { STANDARD } from '../src/sim/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
 import { timeOnce } from './measure'
-import { figure, times } from './report'
+import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const SIZES = [4, 10, 30, 50]
@@ -21,13 +21,13 @@ const STEP_MS = 1_000
 const START_UP_MS = 6_000
 
 /** Uses honest nodes and no faults, to measure normal operation rather than fault handling. */
-function calm(nodes: number): Simulation {
+function createFaultFreeSimulation(nodes: number): Simulation {
   const scenario = { ...STANDARD, seed: 1, nodes, byzantine: 0, healAtMs: 0, lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0 }
-  return new Simulation(scenario, { fastVerify: createNodeFast(), fastSign: nodeFastSign })
+  return new Simulation(scenario, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign })
 }
 
 function measure(nodes: number): Row {
-  const simulation = calm(nodes)
+  const simulation = createFaultFreeSimulation(nodes)
   simulation.runUntil(SIM_EPOCH_MS + START_UP_MS)
   const { messages: messagesBefore, now: before } = simulation
   let wallMs = 0
@@ -37,8 +37,8 @@ function measure(nodes: number): Row {
   const messages = simulation.messages - messagesBefore
   return {
     what: `${nodes} nodes, ${finalHeight} final blocks`,
-    absolute: `${figure((messages / wallMs) * 1000)} messages/s`,
-    ratio: times((simulation.now - before) / wallMs)
+    absolute: `${formatNumber((messages / wallMs) * 1000)} messages/s`,
+    ratio: formatRatio((simulation.now - before) / wallMs)
   }
 }
 

@@ -8,13 +8,13 @@ import { taggedHash } from '../src/core/crypto/hash'
 import { nameToBytes } from '../src/core/names'
 import { State } from '../src/core/schema'
 import { newAgent } from '../src/core/state/agents'
-import { chainOf } from '../src/core/state/orderedList'
+import { linkInKeyOrder } from '../src/core/state/orderedList'
 import { inspectTransaction } from '../src/core/state/transactions'
 import { StateIndex, WorldState } from '../src/core/state/worldState'
 import { compose, createNetwork, makeBlock } from '../src/core/testing/network'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
-import { takeTurns } from './measure'
-import { duration, times } from './report'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { timeInterleaved } from './measure'
+import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 const TRANSFERS = 500
@@ -40,7 +40,7 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
   if (parent.state === null || block.transactions?.length !== TRANSFERS) throw new Error('the sample block does not contain all transfers')
   const { view, index } = parent.state
   const included = block.transactions
-  const fast = createNodeFast()
+  const fast = createNodeFastVerifier()
   return {
     execute: () => {
       // Use a fresh parent state, because a state caches its proposer ranking.
@@ -64,8 +64,8 @@ function rootOfManyAgents(): { incremental: () => void; full: () => void } {
   const index = new StateIndex()
   const value = State.defaultValue()
   const records = Array.from({ length: AGENTS }, (_, i) => newAgent(taggedHash('bench-key', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 0))
-  const { first, next } = chainOf(records.map(({ publicKey }) => publicKey))
-  value.agents = { treasury: 0n, first, records: records.map((record, place) => ({ ...record, next: next[place]! })), plots: [] }
+  const { first, next } = linkInKeyOrder(records.map(({ publicKey }) => publicKey))
+  value.agents = { treasury: 0n, first, records: records.map((record, position) => ({ ...record, next: next[position]! })), plots: [] }
   value.social.relationships = records.map(() => [])
   const state = WorldState.of(State.toViewDU(value), index)
   const before = state.root
@@ -87,16 +87,16 @@ function rootOfManyAgents(): { incremental: () => void; full: () => void } {
 export function state(): Report {
   const { execute, verify } = blockOfTransfers()
   const { incremental, full } = rootOfManyAgents()
-  const [executeMs, verifyMs] = takeTurns([execute, verify], BUDGET_MS)
-  const [incrementalMs, fullMs] = takeTurns([incremental, full], BUDGET_MS)
+  const [executeMs, verifyMs] = timeInterleaved([execute, verify], BUDGET_MS)
+  const [incrementalMs, fullMs] = timeInterleaved([incremental, full], BUDGET_MS)
   return {
     title: 'State',
     ratioOf: 'vs baseline',
     rows: [
-      { what: `verifying ${TRANSFERS} transfers, node:crypto only`, absolute: duration(verifyMs!), ratio: times(1) },
-      { what: `executing their block and checking its root`, absolute: duration(executeMs!), ratio: times(executeMs! / verifyMs!) },
-      { what: `root of ${AGENTS} agents from scratch`, absolute: duration(fullMs!), ratio: times(1) },
-      { what: `root after ${UPDATED} agents changed`, absolute: duration(incrementalMs!), ratio: times(incrementalMs! / fullMs!) }
+      { what: `verifying ${TRANSFERS} transfers, node:crypto only`, absolute: formatDuration(verifyMs!), ratio: formatRatio(1) },
+      { what: `executing their block and checking its root`, absolute: formatDuration(executeMs!), ratio: formatRatio(executeMs! / verifyMs!) },
+      { what: `root of ${AGENTS} agents from scratch`, absolute: formatDuration(fullMs!), ratio: formatRatio(1) },
+      { what: `root after ${UPDATED} agents changed`, absolute: formatDuration(incrementalMs!), ratio: formatRatio(incrementalMs! / fullMs!) }
     ]
   }
 }

@@ -13,19 +13,19 @@ import { nameToBytes } from '../src/core/names'
 import { blockHash, proposalBytes, transactionRoot } from '../src/core/signing'
 import { newAgent } from '../src/core/state/agents'
 import { chunkOf, manifestOf } from '../src/core/state/chunks'
-import type { ChunkPlace } from '../src/core/state/chunks'
+import type { ChunkRef } from '../src/core/state/chunks'
 import { StateIndex } from '../src/core/state/worldState'
 import type { WorldState } from '../src/core/state/worldState'
 import { rootBytes, SnapshotSync } from '../src/core/sync/snapshotSync'
-import type { Ask } from '../src/core/sync/snapshotSync'
+import type { SnapshotSyncRequest } from '../src/core/sync/snapshotSync'
 import { createLightChain, finalisedBy, headerOver } from '../src/core/testing/lightChain'
 import type { LightChain } from '../src/core/testing/lightChain'
 import { encodeMessage } from '../src/core/wire'
 import type { MessageOf } from '../src/core/wire'
-import { Ingress, isRefusal } from '../src/node/peers/ingress'
+import { Ingress, isRejection } from '../src/node/peers/ingress'
 import type { ReplyName, RequestName } from '../src/node/messages'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
-import { duration } from './report'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { formatDuration } from './report'
 import type { Report, Row } from './report'
 
 const BLOCKS = 10_000
@@ -34,16 +34,16 @@ const SET_CHANGES = 10
 const REPLACED_PER_CHANGE = 3
 const AGENTS = [1_000, 20_000]
 const HONEST = ['one', 'two']
-const LIAR = 'liar'
+const BYZANTINE = 'liar'
 const STALLED = 'stalled'
 
-type Answer = { [N in ReplyName]: { name: N; value: MessageOf<N>['value'] } }[ReplyName]
+type Reply = { [N in ReplyName]: { name: N; value: MessageOf<N>['value'] } }[ReplyName]
 
 /** Serves the state at the end of the chain, padded with the given number of agents. */
-class Server {
+class SnapshotServer {
   readonly state: WorldState
   readonly #manifest
-  readonly #places: ReadonlyMap<string, ChunkPlace>
+  readonly #chunksByRoot: ReadonlyMap<string, ChunkRef>
   readonly #snapshot
 
   constructor(
@@ -54,7 +54,7 @@ class Server {
     for (let i = 0; i < agents; i++) edit.append(newAgent(taggedHash('bench-agent', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 1))
     this.state = edit.finish()
     this.#manifest = manifestOf(this.state)
-    this.#places = new Map(this.#manifest.places.map(place => [place.root, place]))
+    this.#chunksByRoot = new Map(this.#manifest.chunkRefs.map(place => [place.root, place]))
     const header = { ...headerOver(this.state, this.state.height), txRoot: transactionRoot([]) }
     const proposer = chain.signers.get(toHex(header.proposer))!
     const members = this.state.currentSet.weights
@@ -66,69 +66,69 @@ class Server {
     }
   }
 
-  answer(ask: Ask, lies: boolean): Answer {
-    if (ask.kind === 'manifest') return { name: 'manifestReply', value: this.#snapshot }
-    if (ask.kind === 'chunks') {
-      const chunks = ask.roots.map(root => chunkOf(this.state, this.#places.get(root)!))
-      return { name: 'chunksReply', value: { chunks: lies ? chunks.map(bytes => bytes.map((byte, i) => (i === bytes.length - 1 ? byte ^ 1 : byte))) : chunks } }
+  answer(request: SnapshotSyncRequest, corrupt: boolean): Reply {
+    if (request.kind === 'manifest') return { name: 'manifestReply', value: this.#snapshot }
+    if (request.kind === 'chunks') {
+      const chunks = request.roots.map(root => chunkOf(this.state, this.#chunksByRoot.get(root)!))
+      return { name: 'chunksReply', value: { chunks: corrupt ? chunks.map(bytes => bytes.map((byte, i) => (i === bytes.length - 1 ? byte ^ 1 : byte))) : chunks } }
     }
-    const { above, height } = ask.query
+    const { above, height } = request.query
     const later = this.chain.headers.filter(({ header }) => header.height > above)
     const found = later.filter(({ header }) => header.height <= height).at(-1) ?? later[0]
     return { name: 'stateHeaderReply', value: { headers: found === undefined ? [] : [found] } }
   }
 }
 
-const REQUESTS = { manifest: 'manifestRequest', stateHeader: 'stateHeaderRequest', chunks: 'chunksRequest' } as const satisfies Record<Ask['kind'], RequestName>
+const REQUESTS = { manifest: 'manifestRequest', stateHeader: 'stateHeaderRequest', chunks: 'chunksRequest' } as const satisfies Record<SnapshotSyncRequest['kind'], RequestName>
 
 function measure(chain: LightChain, agents: number): Row {
-  const server = new Server(chain, agents)
+  const server = new SnapshotServer(chain, agents)
   const { networkId } = chain.network
-  const door = new Ingress({ networkId, finalHeight: () => 0, setAt: () => null, isAgent: () => true })
-  const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+  const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => null, isAgent: () => true })
+  const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
   const sync = new SnapshotSync(chain.network, genesisTrust(chain.genesis), genesisState(chain.genesis, new StateIndex()), 0)
-  sync.setPeers([LIAR, STALLED, ...HONEST])
+  sync.setPeers([BYZANTINE, STALLED, ...HONEST])
   let [bytes, headers, next] = [0, 0, 0]
   const started = performance.now()
-  const waiting: { id: number; ask: Ask }[] = []
+  const pending: { id: number; request: SnapshotSyncRequest }[] = []
   while (sync.phase !== 'complete') {
-    for (const ask of sync.wants(next, 8)) {
-      sync.sent(++next, ask)
-      if (ask.kind === 'chunks') bytes += encodeMessage('chunksRequest', { roots: rootBytes(ask.roots) }).length
-      waiting.push({ id: next, ask })
+    for (const request of sync.nextRequests(next, 8)) {
+      sync.sent(++next, request)
+      if (request.kind === 'chunks') bytes += encodeMessage('chunksRequest', { roots: rootBytes(request.roots) }).length
+      pending.push({ id: next, request })
     }
-    const turn = waiting.findIndex(({ ask }) => ask.peer !== STALLED)
-    if (turn === -1) {
+    const index = pending.findIndex(({ request }) => request.peer !== STALLED)
+    if (index === -1) {
       // Only requests to the stalled peer are pending, so time out the oldest.
-      const late = waiting.shift()
-      if (late === undefined) throw new Error(`the sync stopped in phase ${sync.phase}`)
-      sync.failed(late.id, next)
+      const timedOut = pending.shift()
+      if (timedOut === undefined) throw new Error(`the sync stopped in phase ${sync.phase}`)
+      sync.failed(timedOut.id, next)
       next += 60_000
       continue
     }
-    const { id, ask } = waiting.splice(turn, 1)[0]!
-    const answer = server.answer(ask, ask.peer === LIAR)
+    const { id, request } = pending.splice(index, 1)[0]!
+    const answer = server.answer(request, request.peer === BYZANTINE)
     const wire = encodeMessage(answer.name, answer.value as never)
     bytes += wire.length
-    const opened = door.openReply(REQUESTS[ask.kind], wire)
-    const message = isRefusal(opened)
+    const opened = ingress.openReply(REQUESTS[request.kind], wire)
+    const message = isRejection(opened)
       ? opened
-      : door.admit(
+      : ingress.admit(
           opened,
           opened.checks.map(check => verifier.verify(check))
         )
-    if (isRefusal(message)) throw new Error(`ingress rejected a reply: ${message.code}`)
-    if (message.kind === 'manifestReply') sync.takeManifest(id, message.value)
+    if (isRejection(message)) throw new Error(`ingress rejected a reply: ${message.code}`)
+    if (message.kind === 'manifestReply') sync.handleManifest(id, message.value)
     if (message.kind === 'stateHeaderReply') headers++
-    if (message.kind === 'stateHeaderReply') sync.takeStateHeader(id, message.value.headers[0] ?? null)
-    if (message.kind === 'chunksReply') sync.takeChunks(id, message.value.chunks)
-    if (sync.phase === 'stored') sync.takeStored([], true)
+    if (message.kind === 'stateHeaderReply') sync.handleStateHeader(id, message.value.headers[0] ?? null)
+    if (message.kind === 'chunksReply') sync.handleChunks(id, message.value.chunks)
+    if (sync.phase === 'stored') sync.handleStoredChunks([], true)
   }
   const { total } = sync.progress
   const { state } = sync.outcome(new StateIndex())
   const ms = performance.now() - started
   if (state.root.some((byte, i) => byte !== server.state.root[i])) throw new Error('the synced state differs from the state on the server')
-  return { what: `${agents} agents: ${total} chunks, ${headers} state headers`, absolute: duration(ms), ratio: `${(bytes / 1024).toFixed(0)} KiB` }
+  return { what: `${agents} agents: ${total} chunks, ${headers} state headers`, absolute: formatDuration(ms), ratio: `${(bytes / 1024).toFixed(0)} KiB` }
 }
 
 export function sync(): Report {

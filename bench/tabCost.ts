@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { status, waitForStatus } from '../e2e/support/node'
 import { startServer } from '../e2e/support/server'
-import { duration, figure } from './report'
+import { formatDuration, formatNumber } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 import type { ThreadTime } from './threads'
@@ -19,7 +19,7 @@ import { Windows } from './windows'
 const TABS = 4
 const BLOCK_INTERVAL_MS = 2000
 /** Time allowed for all tabs to become validators, which takes more than two epochs. */
-const PATIENCE_MS = 180_000
+const JOIN_TIMEOUT_MS = 180_000
 /**
  * Wait for a steady state. A newly opened page is still being compiled, and a newly hidden page is
  * still collecting garbage.
@@ -57,12 +57,12 @@ async function measure(windows: Windows): Promise<{ wallMs: number; parts: Map<P
 
 async function openRoom(windows: Windows, url: string): Promise<Page[]> {
   const pages: Page[] = []
-  for (let tab = 0; tab < TABS; tab++) pages.push(await windows.page(url.replace('127.0.0.1', `tab-${tab}.localhost`)))
+  for (let tab = 0; tab < TABS; tab++) pages.push(await windows.openWindow(url.replace('127.0.0.1', `tab-${tab}.localhost`)))
   await Promise.all(
     pages.map(async page => {
       await page.waitForFunction(() => window.quorumble !== undefined)
       await page.evaluate(() => window.quorumble!.join())
-      await waitForStatus(page, 'every tab to become a validator', each => each.validator && each.quorum.validators > TABS, PATIENCE_MS)
+      await waitForStatus(page, 'every tab to become a validator', each => each.validator && each.quorum.validators > TABS, JOIN_TIMEOUT_MS)
     })
   )
   return pages
@@ -79,16 +79,16 @@ export async function tabCost(trace?: string): Promise<Report> {
     const pages = await openRoom(windows, server.url)
     const rows: Row[] = []
     for (const condition of ['seen', 'hidden'] as const) {
-      await windows.show(condition === 'seen')
+      await windows.setVisible(condition === 'seen')
       await sleep(SETTLE_MS)
       const before = await status(pages[0]!)
       const { wallMs, parts } = await measure(windows)
       const after = await status(pages[0]!)
-      const cores = (ms: number) => figure(ms / wallMs / TABS)
+      const cores = (ms: number) => formatNumber(ms / wallMs / TABS)
       const blocks = after.finalHeight - before.finalHeight
       const total = [...parts.values()].reduce((sum, ms) => sum + ms, 0)
-      rows.push({ what: `${condition}, ${blocks} blocks`, absolute: duration(total), ratio: cores(total) })
-      for (const part of PARTS) rows.push({ what: `  ${part}`, absolute: duration(parts.get(part) ?? 0), ratio: cores(parts.get(part) ?? 0) })
+      rows.push({ what: `${condition}, ${blocks} blocks`, absolute: formatDuration(total), ratio: cores(total) })
+      for (const part of PARTS) rows.push({ what: `  ${part}`, absolute: formatDuration(parts.get(part) ?? 0), ratio: cores(parts.get(part) ?? 0) })
       if (trace !== undefined) await recordTrace(windows.cdp, `${trace}/${condition}.json`, () => sleep(TRACED_MS))
     }
     return {

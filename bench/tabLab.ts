@@ -7,39 +7,39 @@ import type { Browser, Page } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
 import { openPage, showScreen } from '../e2e/support/page'
 import { startStaticServer } from '../e2e/support/staticServer'
-import { MOST_NODES } from '../src/bridge/lab'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { MAX_LAB_NODES } from '../src/bridge/lab'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { openSandbox } from '../src/platform/sandbox/quickjs'
-import { AS_WRITTEN } from '../src/sim/asWritten/index'
-import { linesOfLink } from '../src/sim/lab/linkRun'
-import { linkOfSeed } from '../src/sim/testing/links'
+import { FLAWED_RULES } from '../src/sim/asWritten/index'
+import { describeLinkedRun } from '../src/sim/lab/linkRun'
+import { randomLabLink } from '../src/sim/testing/links'
 import { median } from './measure'
-import { duration, figure, times } from './report'
+import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const FRAME_MS = 1000 / 60
 /** About nine blocks, so that the slider's window scrolls and the run has to be extended. */
-const PLAYED_MS = 40_000
+const PLAYBACK_MS = 40_000
 /** Two runs of more than 100,000 messages: one long, and one with many nodes. */
 const LONG_RUNS = [
   { what: 'an hour of five nodes', query: 'n=5&t=3600000' },
-  { what: `half a minute of ${MOST_NODES} nodes`, query: `n=${MOST_NODES}&t=30000` }
+  { what: `half a minute of ${MAX_LAB_NODES} nodes`, query: `n=${MAX_LAB_NODES}&t=30000` }
 ]
 /** Keys that seek to the start and the end, then by blocks and by single events. */
-const WINDING = 'Home End j j j j j . . . . . k , , , , ,'.split(' ')
-const WINDINGS = 5
-const WIND_AIM_MS = 200
-const CATCH_AIM_MS = 60_000
+const SEEK_KEYS = 'Home End j j j j j . . . . . k , , , , ,'.split(' ')
+const SEEK_ROUNDS = 5
+const SEEK_TARGET_MS = 200
+const SEARCH_TARGET_MS = 60_000
 const LINKS = 100
 /** Long enough to simulate an hour. */
-const PATIENCE_MS = 300_000
+const TIMEOUT_MS = 300_000
 
 /** Runs `body` on a lab page in a fresh browser context. */
-async function inLab<T>(browser: Browser, url: string, body: (page: Page) => Promise<T>): Promise<T> {
+async function withLabPage<T>(browser: Browser, url: string, body: (page: Page) => Promise<T>): Promise<T> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
   try {
     const page = await openPage(context, url)
-    await page.getByRole('slider', { name: 'Time', exact: true }).waitFor({ timeout: PATIENCE_MS })
+    await page.getByRole('slider', { name: 'Time', exact: true }).waitFor({ timeout: TIMEOUT_MS })
     return await body(page)
   } finally {
     await context.close()
@@ -50,9 +50,9 @@ async function inLab<T>(browser: Browser, url: string, body: (page: Page) => Pro
  * This script is a string so that the TypeScript loader cannot transform code that runs in the
  * page.
  */
-const FRAMES = `(async () => {
+const FRAME_GAPS_SCRIPT = `(async () => {
   const frames = [await new Promise(requestAnimationFrame)]
-  while (frames.at(-1) < frames[0] + ${PLAYED_MS}) frames.push(await new Promise(requestAnimationFrame))
+  while (frames.at(-1) < frames[0] + ${PLAYBACK_MS}) frames.push(await new Promise(requestAnimationFrame))
   return frames.slice(1).map((at, i) => at - frames[i])
 })()`
 
@@ -60,7 +60,7 @@ const FRAMES = `(async () => {
  * Returns a script that measures the time in ms from a key press to the frame after the one that
  * shows its effect.
  */
-const pressing = (key: string): string => `(async () => {
+const keyPressScript = (key: string): string => `(async () => {
   const begun = performance.now()
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '${key}', bubbles: true }))
   for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame)
@@ -69,55 +69,55 @@ const pressing = (key: string): string => `(async () => {
 
 const timeShown = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true }).getAttribute('aria-valuetext')
 
-async function play(page: Page): Promise<Row> {
+async function measurePlayback(page: Page): Promise<Row> {
   const before = await timeShown(page)
   await page.keyboard.press(' ')
-  const gaps = await page.evaluate<number[]>(FRAMES)
+  const gaps = await page.evaluate<number[]>(FRAME_GAPS_SCRIPT)
   if ((await timeShown(page)) === before) throw new Error('playback did not advance the time')
   const rate = (1000 * gaps.length) / gaps.reduce((sum, gap) => sum + gap, 0)
   const late = gaps.filter(gap => gap > 1.5 * FRAME_MS).length
   return {
-    what: `playing ${MOST_NODES} nodes for ${duration(PLAYED_MS)}`,
-    absolute: `${figure(rate)} frames/s, ${late} of ${gaps.length} late, slowest ${duration(Math.max(...gaps))}`,
-    ratio: times((rate * FRAME_MS) / 1000)
+    what: `playing ${MAX_LAB_NODES} nodes for ${formatDuration(PLAYBACK_MS)}`,
+    absolute: `${formatNumber(rate)} frames/s, ${late} of ${gaps.length} late, slowest ${formatDuration(Math.max(...gaps))}`,
+    ratio: formatRatio((rate * FRAME_MS) / 1000)
   }
 }
 
-async function wind(page: Page, what: string): Promise<Row> {
+async function measureSeeking(page: Page, what: string): Promise<Row> {
   const waits: number[] = []
-  for (let i = 0; i < WINDINGS; i++) {
-    for (const key of WINDING) {
+  for (let i = 0; i < SEEK_ROUNDS; i++) {
+    for (const key of SEEK_KEYS) {
       const before = await timeShown(page)
-      waits.push(await page.evaluate<number>(pressing(key)))
+      waits.push(await page.evaluate<number>(keyPressScript(key)))
       if (key.length > 1 && (await timeShown(page)) === before) throw new Error(`pressing ${key} did not change the time in ${what}`)
     }
   }
   const slowest = Math.max(...waits)
-  return { what: `seeking by key in ${what}`, absolute: `median ${duration(median(waits))}, slowest ${duration(slowest)}`, ratio: times(WIND_AIM_MS / slowest) }
+  return { what: `seeking by key in ${what}`, absolute: `median ${formatDuration(median(waits))}, slowest ${formatDuration(slowest)}`, ratio: formatRatio(SEEK_TARGET_MS / slowest) }
 }
 
 /** Returns the time in ms until the failing run that the search finds is displayed. */
-async function catchAnew(page: Page): Promise<number> {
-  const begun = performance.now()
+async function timeFaultSearch(page: Page): Promise<number> {
+  const startedAt = performance.now()
   await page.getByRole('button', { name: 'Catch it again in another run' }).click()
-  await page.waitForURL(/\/rule\/[\w-]+\/\d+$/, { timeout: PATIENCE_MS })
-  await page.getByText(`This is run ${page.url().split('/').at(-1)}.`).waitFor({ timeout: PATIENCE_MS })
-  return performance.now() - begun
+  await page.waitForURL(/\/rule\/[\w-]+\/\d+$/, { timeout: TIMEOUT_MS })
+  await page.getByText(`This is run ${page.url().split('/').at(-1)}.`).waitFor({ timeout: TIMEOUT_MS })
+  return performance.now() - startedAt
 }
 
 async function compareLinks(page: Page): Promise<Row> {
   for (let seed = 1; seed <= LINKS; seed++) {
-    const link = linkOfSeed(seed)
+    const link = randomLabLink(seed)
     await showScreen(page, '#/lab/rules')
     await page.getByRole('slider').waitFor({ state: 'detached' })
     await showScreen(page, `#/lab?${link}`)
     await page.getByRole('slider', { name: 'Time', exact: true }).waitFor()
     await page.getByRole('button', { name: /^Rules:/ }).click()
     const inPage = `four words: ${await page.getByText('This run in four words').locator('b').textContent()}`
-    const inNode = (await linesOfLink(link, { fastVerify: createNodeFast(), fastSign: nodeFastSign }, openSandbox)).at(-1)
+    const inNode = (await describeLinkedRun(link, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }, openSandbox)).at(-1)
     if (inPage !== inNode) throw new Error(`The digests differ: "${inPage}" in the page, "${inNode}" in Node. To reproduce: npm run sim -- --lab '${link}'`)
   }
-  return { what: 'links with the same digest in the page and in Node', absolute: `${LINKS} of ${LINKS}`, ratio: times(1) }
+  return { what: 'links with the same digest in the page and in Node', absolute: `${LINKS} of ${LINKS}`, ratio: formatRatio(1) }
 }
 
 export async function tabLab(): Promise<Report> {
@@ -125,17 +125,17 @@ export async function tabLab(): Promise<Report> {
   const browser = await launchBrowser()
   const lab = `${host.url}#/lab`
   try {
-    const rows = [await inLab(browser, `${lab}?r=midnight.lowestHash&s=7&n=${MOST_NODES}&t=1990`, play)]
-    for (const { what, query } of LONG_RUNS) rows.push(await inLab(browser, `${lab}?r=midnight.lowestHash&s=7&${query}`, page => wind(page, what)))
-    const caught: number[] = []
-    for (const { id } of AS_WRITTEN) caught.push(await inLab(browser, `${lab}/rule/${id}`, catchAnew))
-    const slowest = Math.max(...caught)
+    const rows = [await withLabPage(browser, `${lab}?r=midnight.lowestHash&s=7&n=${MAX_LAB_NODES}&t=1990`, measurePlayback)]
+    for (const { what, query } of LONG_RUNS) rows.push(await withLabPage(browser, `${lab}?r=midnight.lowestHash&s=7&${query}`, page => measureSeeking(page, what)))
+    const searchTimes: number[] = []
+    for (const { id } of FLAWED_RULES) searchTimes.push(await withLabPage(browser, `${lab}/rule/${id}`, timeFaultSearch))
+    const slowest = Math.max(...searchTimes)
     rows.push({
-      what: `finding a new failing run for each of ${caught.length} flawed rules`,
-      absolute: `median ${duration(median(caught))}, ${AS_WRITTEN[caught.indexOf(slowest)]!.id} ${duration(slowest)}`,
-      ratio: times(CATCH_AIM_MS / slowest)
+      what: `finding a new failing run for each of ${searchTimes.length} flawed rules`,
+      absolute: `median ${formatDuration(median(searchTimes))}, ${FLAWED_RULES[searchTimes.indexOf(slowest)]!.id} ${formatDuration(slowest)}`,
+      ratio: formatRatio(SEARCH_TARGET_MS / slowest)
     })
-    rows.push(await inLab(browser, lab, compareLinks))
+    rows.push(await withLabPage(browser, lab, compareLinks))
     return { title: 'The lab in Chromium', ratioOf: 'speed vs target', rows }
   } finally {
     await browser.close()

@@ -10,7 +10,7 @@ import { openPage } from '../e2e/support/page'
 import { startStaticServer } from '../e2e/support/staticServer'
 import { FAMILIES } from '../src/core/families/registry'
 import type { SimRun } from '../src/bridge/api'
-import { figure, times } from './report'
+import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
@@ -30,24 +30,24 @@ const WARM_UP: SimRun = { family: 'vision', seed: 1, nodes: 10, virtualSeconds: 
 /**
  * Threads are sampled during the run, because the worker's CPU time cannot be read after it exits.
  */
-const LOOK_MS = 200
+const SAMPLE_INTERVAL_MS = 200
 
 /**
  * Runs `body` while sampling the renderer threads.
  * @returns the result and the CPU time of the busiest thread in ms. That thread is the worker; the
  *   others verify signatures, collect garbage and paint.
  */
-async function whileLooking<T>(browser: Browser, body: () => Promise<T>): Promise<{ result: T; busyMs: number }> {
+async function withThreadSampling<T>(browser: Browser, body: () => Promise<T>): Promise<{ result: T; busyMs: number }> {
   const renderers = (await processesOf(browser)).filter(({ type }) => type === 'renderer')
   const before = threadTimes(renderers)
   let busyMs = 0
-  const look = () => {
+  const sample = () => {
     for (const [thread, { ms }] of threadTimes(renderers)) busyMs = Math.max(busyMs, ms - (before.get(thread)?.ms ?? 0))
   }
-  const timer = setInterval(look, LOOK_MS)
+  const timer = setInterval(sample, SAMPLE_INTERVAL_MS)
   try {
     const result = await body()
-    look()
+    sample()
     return { result, busyMs }
   } finally {
     clearInterval(timer)
@@ -61,7 +61,7 @@ export async function tabSimulator(): Promise<Report> {
     const page = await openPage(await browser.newContext(), host.url)
     await page.waitForFunction(() => window.quorumble !== undefined)
     const run = async (options: SimRun) => {
-      const { result, busyMs } = await whileLooking(browser, () => page.evaluate(settings => window.quorumble!.simulate(settings), options))
+      const { result, busyMs } = await withThreadSampling(browser, () => page.evaluate(settings => window.quorumble!.simulate(settings), options))
       if (!result.ok) throw new Error(`${options.family}, ${options.nodes} nodes: ${result.message}`)
       return { ...result.value, busyMs }
     }
@@ -80,11 +80,11 @@ export async function tabSimulator(): Promise<Report> {
           const thread =
             busyMs === 0
               ? ''
-              : `, ${times(virtualMs / busyMs)} by worker CPU time (${figure((busyMs * 1000) / messages)} µs per message, ${Math.round((100 * busyMs) / wallMs)} % of real time)`
+              : `, ${formatRatio(virtualMs / busyMs)} by worker CPU time (${formatNumber((busyMs * 1000) / messages)} µs per message, ${Math.round((100 * busyMs) / wallMs)} % of real time)`
           rows.push({
             what: `${family.name}, ${nodes} nodes, ${virtualSeconds} s, a block every ${blockIntervalMs / 1000} s, ${finalHeight} final`,
-            absolute: `${figure(messages / 1000)} thousand messages, ${signaturesVerified} signatures${thread}`,
-            ratio: times(virtualMs / wallMs)
+            absolute: `${formatNumber(messages / 1000)} thousand messages, ${signaturesVerified} signatures${thread}`,
+            ratio: formatRatio(virtualMs / wallMs)
           })
         }
       }

@@ -6,15 +6,15 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { status, waitForStatus } from '../e2e/support/node'
 import { startServer } from '../e2e/support/server'
-import { duration, figure } from './report'
+import { formatDuration, formatNumber } from './report'
 import type { Report, Row } from './report'
-import { giveWay } from './threads'
+import { lowerPriority } from './threads'
 import { Windows } from './windows'
 
 const NODES = 10
 const BLOCK_INTERVAL_MS = 2000
 /** Time allowed for all nodes to become validators, which takes more than two epochs. */
-const PATIENCE_MS = 180_000
+const JOIN_TIMEOUT_MS = 180_000
 /** The duration of each of the two phases, sixty blocks. */
 const MEASURED_MS = 120_000
 
@@ -24,30 +24,30 @@ export async function tabTasks(): Promise<Report> {
   const windows = await Windows.open()
   try {
     while (servers.length < NODES - 1) servers.push(await startServer({ env: { QUORUMBLE_JOIN: first.url } }))
-    const page = await windows.page(first.url)
+    const page = await windows.openWindow(first.url)
     await page.waitForFunction(() => window.quorumble !== undefined)
     await page.evaluate(() => window.quorumble!.join())
-    await waitForStatus(page, 'all ten nodes to become validators', ({ quorum }) => quorum.validators === NODES, PATIENCE_MS)
-    const seen = await page.evaluateHandle(() => {
+    await waitForStatus(page, 'all ten nodes to become validators', ({ quorum }) => quorum.validators === NODES, JOIN_TIMEOUT_MS)
+    const longTasks = await page.evaluateHandle(() => {
       const tasks: number[] = []
       new PerformanceObserver(list => tasks.push(...list.getEntries().map(task => task.duration))).observe({ type: 'longtask' })
       return tasks
     })
-    const taken = () => seen.evaluate(tasks => tasks.splice(0))
+    const drainTasks = () => longTasks.evaluate(tasks => tasks.splice(0))
     const measure = async (what: string): Promise<Row> => {
-      await taken()
+      await drainTasks()
       const before = await status(page)
       await sleep(MEASURED_MS)
-      const tasks = await taken()
+      const tasks = await drainTasks()
       const blocks = (await status(page)).finalHeight - before.finalHeight
-      return { what: `${what}, ${blocks} blocks`, absolute: tasks.map(ms => duration(ms)).join(', ') || 'none', ratio: figure(tasks.length / blocks) }
+      return { what: `${what}, ${blocks} blocks`, absolute: tasks.map(ms => formatDuration(ms)).join(', ') || 'none', ratio: formatNumber(tasks.length / blocks) }
     }
     const rows = [await measure('servers at normal priority')]
-    for (const { pid } of servers) await giveWay(pid)
+    for (const { pid } of servers) await lowerPriority(pid)
     rows.push(await measure('servers at lowest priority'))
     await page.evaluate('setTimeout(() => { for (const until = Date.now() + 80; Date.now() < until; ); })')
     await sleep(BLOCK_INTERVAL_MS)
-    if ((await taken()).length === 0) throw new Error('a deliberate long task was not detected, so the results would be meaningless')
+    if ((await drainTasks()).length === 0) throw new Error('a deliberate long task was not detected, so the results would be meaningless')
     return { title: `Tasks above 50 ms on the Live screen: ${NODES} nodes, ${MEASURED_MS / 1000} s per phase`, ratioOf: 'tasks per block', rows }
   } finally {
     await windows.close()

@@ -34,8 +34,8 @@ export function threadTimes(processes: readonly BrowserProcess[]): Map<string, T
   const times = new Map<string, ThreadTime>()
   for (const { id: pid, type } of processes) {
     for (const tid of threadsOf(pid)) {
-      const nanoseconds = textOf(`/proc/${pid}/task/${tid}/schedstat`)?.split(' ')[0]
-      const name = textOf(`/proc/${pid}/task/${tid}/comm`)?.trim()
+      const nanoseconds = readOrNull(`/proc/${pid}/task/${tid}/schedstat`)?.split(' ')[0]
+      const name = readOrNull(`/proc/${pid}/task/${tid}/comm`)?.trim()
       if (nanoseconds === undefined || name === undefined) continue
       times.set(`${pid}/${tid}`, { process: type, thread: name, main: tid === String(pid), ms: Number(nanoseconds) / 1e6 })
     }
@@ -44,19 +44,19 @@ export function threadTimes(processes: readonly BrowserProcess[]): Map<string, T
 }
 
 /** Linux allows a non-root user only one change of a session's priority every 100 ms. */
-const BETWEEN_SESSIONS_MS = 150
+const AUTOGROUP_DELAY_MS = 150
 
 /**
  * Makes a child process run only when a CPU is otherwise idle, so that it affects the measurement
  * as little as a separate machine would. The process must be a session leader.
  */
-export async function giveWay(pid: number): Promise<void> {
-  const last = constants.priority.PRIORITY_LOW
-  for (const thread of [pid, ...threadsOf(pid).map(Number)]) setPriority(thread, last)
+export async function lowerPriority(pid: number): Promise<void> {
+  const lowest = constants.priority.PRIORITY_LOW
+  for (const thread of [pid, ...threadsOf(pid).map(Number)]) setPriority(thread, lowest)
   // Linux divides CPU time among sessions (autogroups) before it considers thread priorities.
   const session = `/proc/${pid}/autogroup`
-  if (existsSync(session)) writeFileSync(session, String(last))
-  await sleep(BETWEEN_SESSIONS_MS)
+  if (existsSync(session)) writeFileSync(session, String(lowest))
+  await sleep(AUTOGROUP_DELAY_MS)
 }
 
 function threadsOf(pid: number): string[] {
@@ -68,7 +68,7 @@ function threadsOf(pid: number): string[] {
 }
 
 /** @returns null if the thread or its process has just exited */
-function textOf(path: string): string | null {
+function readOrNull(path: string): string | null {
   try {
     return readFileSync(path, 'utf8')
   } catch {

@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import type { CDPSession } from 'playwright-core'
 
 const CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'disabled-by-default-v8.cpu_profiler', 'blink', 'cc', 'toplevel', 'v8', 'viz']
-const PIECE_BYTES = 4 * 1024 * 1024
+const CHUNK_BYTES = 4 * 1024 * 1024
 
 /**
  * Records a trace while `body` runs and writes it to `path`.
@@ -24,9 +24,9 @@ export async function recordTrace(cdp: CDPSession, path: string, body: () => Pro
   const handle = await complete
   const file = createWriteStream(path)
   for (let eof = false; !eof;) {
-    const piece = await cdp.send('IO.read', { handle, size: PIECE_BYTES })
-    eof = piece.eof
-    file.write(piece.data)
+    const chunk = await cdp.send('IO.read', { handle, size: CHUNK_BYTES })
+    eof = chunk.eof
+    file.write(chunk.data)
   }
   await cdp.send('IO.close', { handle })
   file.end()

@@ -7,7 +7,7 @@ import { recordConsole } from '../e2e/support/page'
 import { ProfileBrowser } from '../e2e/support/profile'
 import { waitFor } from '../e2e/support/wait'
 
-const PATIENCE_MS = 60_000
+const OPEN_TIMEOUT_MS = 60_000
 /** Leaves a viewport of 1280 × 800 below the browser's toolbars. */
 const WINDOW = { width: 1280, height: 887 }
 
@@ -31,23 +31,23 @@ export class Windows {
    * Opens a URL in a new window. Each URL must be unique. Pages on different hosts also have
    * separate storage.
    */
-  async page(url: string): Promise<Page> {
+  async openWindow(url: string): Promise<Page> {
     const { targetId } = await this.cdp.send('Target.createTarget', { url, newWindow: true, ...WINDOW })
     this.#targets.push(targetId)
     const page = await waitFor(
       `a window for ${url}`,
       async () => this.browser.contexts().flatMap(context => context.pages().filter(each => each.url().startsWith(url)))[0],
       found => found !== undefined,
-      PATIENCE_MS
+      OPEN_TIMEOUT_MS
     )
     recordConsole(page!)
     return page!
   }
 
-  async show(seen: boolean): Promise<void> {
+  async setVisible(visible: boolean): Promise<void> {
     for (const targetId of this.#targets) {
       const { windowId } = await this.cdp.send('Browser.getWindowForTarget', { targetId })
-      await this.cdp.send('Browser.setWindowBounds', { windowId, bounds: { windowState: seen ? 'normal' : 'minimized' } })
+      await this.cdp.send('Browser.setWindowBounds', { windowId, bounds: { windowState: visible ? 'normal' : 'minimized' } })
     }
   }
 

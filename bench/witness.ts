@@ -9,7 +9,7 @@ import { epochOf } from '../src/core/consensus/validatorSet'
 import { taggedHash } from '../src/core/crypto/hash'
 import { makeStateHeader } from '../src/core/light/stateHeader'
 import { nameToBytes } from '../src/core/names'
-import { placedAt } from '../src/core/proof/blockWitness'
+import { blockHashSubject } from '../src/core/proof/blockWitness'
 import { prove } from '../src/core/proof/prove'
 import { assert } from '../src/core/result'
 import type { Result } from '../src/core/result'
@@ -22,20 +22,20 @@ import { makeWitness } from '../src/core/state/witness'
 import { headerOver } from '../src/core/testing/lightChain'
 import { compose, createNetwork, makeBlock, voteFor } from '../src/core/testing/network'
 import { encodeMessage } from '../src/core/wire'
-import { figure, times } from './report'
+import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const ROOMS = [10, 100, 1000].flatMap(agents => [4, 30].map(voting => ({ agents, voting: Math.min(agents, voting) })))
 /** The height of the parent block, long after most agents have left. */
 const HEIGHT = 5001
 
-function valueOf<T>(result: Result<T>): T {
+function unwrap<T>(result: Result<T>): T {
   assert(result.ok, 'building the witness or its proof failed')
   return result.value
 }
 
 /** Returns the sizes in bytes of the full and the packed reply for a block with one transfer. */
-function answers({ agents, voting }: (typeof ROOMS)[number]): { whole: number; packed: number } {
+function replySizes({ agents, voting }: (typeof ROOMS)[number]): { whole: number; packed: number } {
   const network = createNetwork(voting, { schemaVersion: RULES_VERSION })
   const { genesis, networkId, rules, signers } = network
   const edit = network.tree.final.state!.edit()
@@ -53,24 +53,24 @@ function answers({ agents, voting }: (typeof ROOMS)[number]): { whole: number; p
   const transfer = compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 5n)
   const entry = makeBlock(network, parent, { transactions: [transfer] })
   const votes = new Map(signers.map(signer => [toHex(signer.publicKey), voteFor(network, signer, entry, VOTE_FINALISE)]))
-  const shown = makeStateHeader(entry.header, entry.state!, makeCertificate(VOTE_FINALISE, entry.height, entry.hashBytes, votes))
+  const stateHeader = makeStateHeader(entry.header, entry.state!, makeCertificate(VOTE_FINALISE, entry.height, entry.hashBytes, votes))
   const block = { header: entry.header, signature: entry.signature, transactions: entry.transactions! }
-  const witness = valueOf(makeWitness(rules, state, block))
-  const rest = { proof: valueOf(prove(networkId, shown, entry.state!, placedAt(entry.height, true), () => null)), parent: [parent.header], block }
+  const witness = unwrap(makeWitness(rules, state, block))
+  const common = { proof: unwrap(prove(networkId, stateHeader, entry.state!, blockHashSubject(entry.height, true), () => null)), parent: [parent.header], block }
   const code = new Uint8Array(0)
   return {
-    whole: encodeMessage('witnessReply', { found: [{ ...rest, witness }], code }).length,
-    packed: encodeMessage('packedWitnessReply', { found: [{ ...rest, witness: packWitness(witness) }], code }).length
+    whole: encodeMessage('witnessReply', { found: [{ ...common, witness }], code }).length,
+    packed: encodeMessage('packedWitnessReply', { found: [{ ...common, witness: packWitness(witness) }], code }).length
   }
 }
 
 export function witness(): Report {
   const rows = ROOMS.map((room): Row => {
-    const { whole, packed } = answers(room)
+    const { whole, packed } = replySizes(room)
     return {
-      what: `${room.agents} agents, ${room.voting} validators: full ${figure(whole / 1024)} KiB, packed`,
-      absolute: `${figure(packed / 1024)} KiB`,
-      ratio: times(packed / whole)
+      what: `${room.agents} agents, ${room.voting} validators: full ${formatNumber(whole / 1024)} KiB, packed`,
+      absolute: `${formatNumber(packed / 1024)} KiB`,
+      ratio: formatRatio(packed / whole)
     }
   })
   return { title: 'A block with its witness', ratioOf: 'vs full', rows }

@@ -12,7 +12,7 @@ import { consoleOf, openPage } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { crowd, waitFor } from './support/wait'
+import { loadFactor, waitFor } from './support/wait'
 
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 30_000
@@ -26,7 +26,7 @@ const SOON_MS = 40_000
  * the node.
  */
 const KILLED_WITHIN_MS = 3150
-const NODE_GAP_MS = 250
+const MAX_NODE_PAUSE_MS = 250
 
 /**
  * The agent data that `subscribe` reports. The type is deliberately repeated here, because it is a
@@ -131,12 +131,12 @@ async function settledAgent(page: Page): Promise<AgentSlice> {
   await waitForStatus(page, 'the program’s first height to become final', ({ finalHeight }) => finalHeight >= agent.fromHeight, SOON_MS)
   return agent
 }
-const live = (page: Page) => waitForStatus(page, 'a running node', each => each.agentId !== '', JOIN_MS)
-const tab = (page: Page, name: 'Form' | 'TOML' | 'Script') => page.getByRole('group', { name: 'Edit as' }).getByText(name).click()
+const waitForNode = (page: Page) => waitForStatus(page, 'a running node', each => each.agentId !== '', JOIN_MS)
+const openEditorTab = (page: Page, name: 'Form' | 'TOML' | 'Script') => page.getByRole('group', { name: 'Edit as' }).getByText(name).click()
 const runButton = (page: Page) => page.getByRole('button', { name: 'Run it', exact: true })
 
 /** Replaces the editor's content by pasting from the clipboard, as a user would. */
-async function fill(page: Page, label: string, text: string): Promise<void> {
+async function pasteIntoEditor(page: Page, label: string, text: string): Promise<void> {
   const editor = page.locator('.cm-content').and(page.getByLabel(label))
   await editor.click()
   await page.keyboard.press('ControlOrMeta+a')
@@ -145,8 +145,8 @@ async function fill(page: Page, label: string, text: string): Promise<void> {
 }
 
 async function runScript(page: Page, source: string): Promise<void> {
-  await tab(page, 'Script')
-  await fill(page, 'Script', source)
+  await openEditorTab(page, 'Script')
+  await pasteIntoEditor(page, 'Script', source)
   await runButton(page).click()
 }
 
@@ -157,7 +157,7 @@ describe('an agent', () => {
     report('agent in one tap', async () => {
       page = await visit('#/agent')
       await page.getByRole('button', { name: 'Join and run it' }).click()
-      await live(page)
+      await waitForNode(page)
       const { fromHeight } = await waitForAgent(page, 'the custom program to run', ({ program }) => program === 'own')
       const { attempts } = await waitForAgent(page, 'an accepted block from this agent', each => each.attempts.some(({ outcome }) => outcome === 'accepted'))
       const own = attempts.find(({ outcome, height }) => outcome === 'accepted' && height >= fromHeight)
@@ -181,22 +181,22 @@ describe('an agent', () => {
 
   it('writes form values to the TOML and respects a limit of one transaction per block', () =>
     report('limit in the block', async () => {
-      await tab(page, 'Form')
+      await openEditorTab(page, 'Form')
       await page.getByLabel('Block interval').fill('')
       await page.getByLabel('Block interval').pressSequentially('2,5')
-      await tab(page, 'TOML')
+      await openEditorTab(page, 'TOML')
       await page.locator('.cm-content').getByText('block_interval = 2.5', { exact: true }).waitFor()
-      await tab(page, 'Form')
+      await openEditorTab(page, 'Form')
       await page.getByLabel('Block interval').pressSequentially(',')
       await page.getByText('Enter a number from 0 to 3600, with at most 3 decimal places.').waitFor()
-      await tab(page, 'TOML')
+      await openEditorTab(page, 'TOML')
       await page.locator('.cm-content').getByText('block_interval = 2.5', { exact: true }).waitFor()
-      await tab(page, 'Form')
+      await openEditorTab(page, 'Form')
       await page.getByLabel('Block interval').fill('0')
       await page.getByLabel('Max transactions').fill('0')
       await page.getByText('Enter a whole number from 1 to 512.').waitFor()
       await page.getByLabel('Max transactions').fill('1')
-      await tab(page, 'TOML')
+      await openEditorTab(page, 'TOML')
       await page.locator('.cm-content').getByText('max_transactions = 1', { exact: true }).waitFor()
       const before = await settledAgent(page)
       await runButton(page).click()
@@ -215,8 +215,8 @@ describe('an agent', () => {
 
   it('reports a misspelt key with its line number and disables the run button', () =>
     report('problems', async () => {
-      await tab(page, 'TOML')
-      await fill(page, 'Configuration as TOML', 'name = "x"\nmax_transaction = 3\n')
+      await openEditorTab(page, 'TOML')
+      await pasteIntoEditor(page, 'Configuration as TOML', 'name = "x"\nmax_transaction = 3\n')
       await page.getByRole('button', { name: 'line 2, max_transaction' }).waitFor()
       expect(await runButton(page).isDisabled()).toBe(true)
       await page.getByRole('button', { name: 'Undo' }).first().click()
@@ -225,7 +225,7 @@ describe('an agent', () => {
 
   it('dry-runs an example script on past blocks and then runs it live', () =>
     report('script', async () => {
-      await tab(page, 'Script')
+      await openEditorTab(page, 'Script')
       await page.getByRole('button', { name: 'The grinder' }).click()
       await page.getByRole('button', { name: 'Dry run' }).click()
       const rows = page.getByRole('region', { name: 'Dry run' }).locator('tbody tr')
@@ -253,9 +253,9 @@ describe('an agent', () => {
       await runScript(page, 'function decide() { return { produce: true, note: "I am back" } }')
       await waitForAgent(page, 'the script to run', ({ script }) => script?.note === 'I am back')
       await page.reload()
-      await live(page)
+      await waitForNode(page)
       await waitForAgent(page, 'the script to run after the reload', ({ script }) => script?.note === 'I am back')
-      await tab(page, 'Script')
+      await openEditorTab(page, 'Script')
       await page.locator('.cm-content').getByText('I am back').waitFor()
     }))
 
@@ -271,7 +271,7 @@ describe('an agent', () => {
       )
       // A script that returned a decision would not have tested the sandbox's limits.
       expect(agent.script!.failures).toBeGreaterThan(0)
-      expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * crowd())
+      expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * loadFactor())
       const { finalHeight } = await status(page)
       await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     })
@@ -282,12 +282,12 @@ describe('an agent', () => {
       await runScript(page, UNSTOPPABLE.replace('5000', '6000'))
       const agent = await waitForAgent(page, 'a stopped script', ({ script }) => script?.state === 'stopped')
       expect(agent.script!.failures).toBe(3)
-      expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * crowd())
+      expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * loadFactor())
       const { worstGapMs: gap } = await sliceOf<{ worstGapMs: number }>(page, 'info')
       console.log(
-        `longest node pause during the last minute of hostile scripts: ${gap} ms; last script terminated after ${agent.script!.wallMs} ms; load per core: ${crowd().toFixed(1)}`
+        `longest node pause during the last minute of hostile scripts: ${gap} ms; last script terminated after ${agent.script!.wallMs} ms; load per core: ${loadFactor().toFixed(1)}`
       )
-      expect(gap).toBeLessThan(NODE_GAP_MS * crowd())
+      expect(gap).toBeLessThan(MAX_NODE_PAUSE_MS * loadFactor())
       const { finalHeight } = await status(page)
       await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     }))
@@ -312,7 +312,7 @@ describe('an agent', () => {
       await guest.locator('.cm-content').getByText('note: "shared"').waitFor()
       expect(await guest.evaluate(() => window.quorumble!.status())).toBeNull()
       await guest.getByRole('button', { name: 'Join and run it' }).click()
-      await live(guest)
+      await waitForNode(guest)
       await waitForAgent(guest, 'the shared script to run', ({ script }) => script?.note === 'shared')
       await guest.close()
     }))
@@ -330,7 +330,7 @@ describe('an agent', () => {
       await page.getByRole('heading', { name: 'Agent', exact: true }).waitFor()
       const found: string[] = []
       for (const name of ['Form', 'TOML', 'Script'] as const) {
-        await tab(page, name)
+        await openEditorTab(page, name)
         if (name !== 'Form') await page.locator('.cm-content').first().waitFor()
         found.push(...(await audit(page, name)))
       }
@@ -350,7 +350,7 @@ describe('the first-agent guide', () => {
       // This preset has the shortest interval between blocks.
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       await page.getByRole('button', { name: 'Join and run it' }).click()
-      await live(page)
+      await waitForNode(page)
       await guide.getByText(/Step [23] of 5/).waitFor()
       await guide.getByRole('button', { name: 'Leave the guide' }).click()
       await guide.waitFor({ state: 'detached' })
@@ -361,7 +361,7 @@ describe('the first-agent guide', () => {
       await page.getByRole('heading', { name: /^Block #\d+/ }).waitFor()
       await step(4)
       await page.reload()
-      await live(page)
+      await waitForNode(page)
       await step(4)
       await guide.getByRole('link', { name: 'Open the studio' }).click()
       await page.getByTestId('recipe-id').waitFor()
@@ -385,7 +385,7 @@ describe('the first-agent guide', () => {
       const page = await visit('#/learn')
       await page.getByText('These numbers come from the simulation').waitFor()
       await page.evaluate(() => window.quorumble!.join())
-      const { networkId } = await live(page)
+      const { networkId } = await waitForNode(page)
       await page.getByText(/live values from the room “.+”, which uses the Chaos family of rules/).waitFor()
       const money = page.getByRole('region', { name: 'Money, deposits, influence' })
       const flow = page.getByRole('region', { name: 'The life of a block' })
@@ -413,12 +413,12 @@ describe('several nodes in one tab', () => {
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
     page = await visit('')
     await page.evaluate(() => window.quorumble!.join())
-    await live(page)
+    await waitForNode(page)
   })
 
   const testnet = () => page.getByRole('region', { name: 'Local testnet' })
 
-  async function stopFurther(): Promise<void> {
+  async function stopExtraNode(): Promise<void> {
     const listed = testnet().locator('li')
     await listed.getByRole('button', { name: /^Stop/ }).click()
     await waitFor(
@@ -448,7 +448,7 @@ describe('several nodes in one tab', () => {
         height => height > finalHeight,
         SOON_MS
       )
-      await stopFurther()
+      await stopExtraNode()
       const after = (await status(page)).finalHeight
       await waitForStatus(page, 'a new final block on the first node', each => each.finalHeight > after, SOON_MS)
     }))
@@ -475,6 +475,6 @@ describe('several nodes in one tab', () => {
       await failed.getByRole('button', { name: 'Start again' }).click()
       await card.locator('li[data-phase="live"]').waitFor()
       expect(await card.locator('li strong').innerText(), 'the restarted node must reuse its stored key').toBe(name)
-      await stopFurther()
+      await stopExtraNode()
     }))
 })

@@ -31,7 +31,7 @@ const SOON_MS = 20_000
  */
 const BLOCKED_MS = 2000
 /** Exceeds the number of tab stops before the main button of any first screen. */
-const TABS_MAX = 20
+const MAX_TAB_PRESSES = 20
 
 let server: RunningServer
 const contexts: BrowserContext[] = []
@@ -44,7 +44,7 @@ const foreignRequests: string[] = []
  * them vote (R9), so tabs closed by one group of tests would leave the next group without a quorum.
  * The first group has at most two member tabs, so the server remains the only validator.
  */
-function ownServer(): void {
+function useOwnServer(): void {
   beforeAll(async () => {
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
   })
@@ -88,15 +88,15 @@ async function shownFinalHeight(page: Page): Promise<number> {
 }
 
 async function tabTo(page: Page, what: string, found: (focused: { text: string; href: string }) => boolean): Promise<void> {
-  for (let i = 0; i < TABS_MAX; i++) {
+  for (let i = 0; i < MAX_TAB_PRESSES; i++) {
     await page.keyboard.press('Tab')
     const focused = await page.evaluate(() => ({ text: document.activeElement?.textContent ?? '', href: document.activeElement?.getAttribute('href') ?? '' }))
     if (found(focused)) return
   }
-  throw new Error(`Pressing Tab ${TABS_MAX} times did not reach ${what}.`)
+  throw new Error(`Pressing Tab ${MAX_TAB_PRESSES} times did not reach ${what}.`)
 }
 
-const headingInFocus = (page: Page, text: RegExp) =>
+const waitForFocusedHeading = (page: Page, text: RegExp) =>
   waitFor(
     `focus on a heading that matches ${text}`,
     () => page.evaluate(() => (document.activeElement?.tagName === 'H1' ? document.activeElement.textContent : '')),
@@ -108,7 +108,7 @@ const headingInFocus = (page: Page, text: RegExp) =>
  * Whether this page's node has a final block, at height `from` or above, containing a transaction
  * with the description `text`.
  */
-const finalTransaction = (page: Page, text: string, from: number) =>
+const hasFinalTransaction = (page: Page, text: string, from: number) =>
   page.evaluate(
     async ([wanted, height]) => {
       type Detail = { status: string; finalisation: unknown; transactionList: { text: string }[] }
@@ -138,7 +138,7 @@ const deleteDatabases = () =>
   )
 
 describe('one visitor', () => {
-  ownServer()
+  useOwnServer()
   /** A tab that first watches the simulation and then joins. */
   let visitor: Page
   /** The tab that joins in the keyboard test. Later tests reuse it. */
@@ -183,32 +183,32 @@ describe('one visitor', () => {
   it('switches the practice room’s family by keyboard, and the choice survives a reload', () =>
     report('families', async () => {
       const page = visitor
-      const told = (words: RegExp) =>
+      const waitForWinnerText = (pattern: RegExp) =>
         waitFor(
-          `a winner explanation that matches ${words}`,
+          `a winner explanation that matches ${pattern}`,
           () => page.getByRole('region', { name: 'Why it won' }).innerText(),
-          text => words.test(text),
+          text => pattern.test(text),
           JOIN_MS
         )
       await showScreen(page, '#/experiment')
       await page.getByRole('radio', { name: 'Midnight' }).focus()
-      for (const [family, words] of [
+      for (const [family, pattern] of [
         ['Spacetime', /proof/],
         ['Vision', /as the leader|in the draw|as a backup/],
         ['Chaos', /turn/]
       ] as const) {
         await page.keyboard.press('ArrowRight')
         expect(await page.getByRole('radio', { name: family }).isChecked()).toBe(true)
-        await told(words)
+        await waitForWinnerText(pattern)
       }
       await page.reload()
-      await told(/turn/)
+      await waitForWinnerText(/turn/)
       await page.keyboard.press('1')
       await page.getByRole('heading', { name: 'Proposers take turns. Who is next?' }).waitFor()
       await page.keyboard.press('0')
       await page.getByRole('radio', { name: 'Midnight' }).check({ force: true })
       await page.getByLabel('Mode').selectOption({ label: 'leader alone' })
-      await told(/as the leader|took over .* ranked higher/)
+      await waitForWinnerText(/as the leader|took over .* ranked higher/)
       await showScreen(page, '#/')
     }))
 
@@ -245,13 +245,13 @@ describe('one visitor', () => {
       await page.keyboard.press('Enter')
       await liveStatus(page)
       await page.keyboard.press('3')
-      await headingInFocus(page, /^Node$/)
+      await waitForFocusedHeading(page, /^Node$/)
       await page.keyboard.press('?')
       await page.getByRole('dialog', { name: 'Help' }).waitFor()
       await page.keyboard.press('Escape')
       await page.getByRole('dialog', { name: 'Help' }).waitFor({ state: 'detached' })
       await page.keyboard.press('2')
-      await headingInFocus(page, /^Chain$/)
+      await waitForFocusedHeading(page, /^Chain$/)
       await waitFor(
         'three blocks on the screen',
         () => page.locator('a[href^="#/chain/block/"]').count(),
@@ -260,7 +260,7 @@ describe('one visitor', () => {
       )
       await tabTo(page, 'a block', ({ href }) => /^#\/chain\/block\//.test(href))
       await page.keyboard.press('Enter')
-      await headingInFocus(page, /^Block #\d+$/)
+      await waitForFocusedHeading(page, /^Block #\d+$/)
       const height = async () => Number(/#(\d+)/.exec(await page.locator('h1').innerText())?.[1] ?? -1)
       const opened = await height()
       await page.getByRole('link', { name: 'Older' }).waitFor()
@@ -270,7 +270,7 @@ describe('one visitor', () => {
       await page.keyboard.press('k')
       await waitFor('the newer block', height, at => at === opened, SOON_MS)
       await page.keyboard.press('1')
-      await headingInFocus(page, /You|block/)
+      await waitForFocusedHeading(page, /You|block/)
     }))
 
   it('finds a block by height and sees its transactions, certificates and roots', () =>
@@ -409,7 +409,7 @@ describe('one visitor', () => {
 })
 
 describe('an agent’s key', () => {
-  ownServer()
+  useOwnServer()
 
   it('can be saved and imported to restore an erased agent, while invalid key files are rejected', () =>
     report('keys', async () => {
@@ -455,25 +455,25 @@ describe('an agent’s key', () => {
       await dialog.getByText(second.agentId.slice(0, 20)).waitFor()
       await dialog.getByRole('button', { name: 'Restart the node' }).click()
       await waitForStatus(page, 'the first agent to be restored', each => each?.agentId === first.agentId, JOIN_MS)
-      const made = () =>
+      const isOwnBlockFinal = () =>
         page.evaluate(async () => {
           const { finalHeight, name } = (await window.quorumble!.status())!
           const block = await window.quorumble!.block(finalHeight)
           return block.ok && (block.value as unknown as { proposerName: string }).proposerName === name
         })
-      await waitFor('a final block from the restored agent', made, Boolean, JOIN_MS)
+      await waitFor('a final block from the restored agent', isOwnBlockFinal, Boolean, JOIN_MS)
     }))
 })
 
 describe('several tabs', () => {
-  ownServer()
+  useOwnServer()
 
   it('transfer an amount between them, and a third tab joins through a room link with one tap', () =>
     report('transfer and room', async () => {
-      const [giver, taker] = await Promise.all([visitAsNode(), visitAsNode()])
-      const [from, to] = await Promise.all([giver, taker].map(page => waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)))
-      await showScreen(giver, '#/node')
-      const choice = giver.getByLabel('To', { exact: true })
+      const [sender, recipient] = await Promise.all([visitAsNode(), visitAsNode()])
+      const [from, to] = await Promise.all([sender, recipient].map(page => waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)))
+      await showScreen(sender, '#/node')
+      const choice = sender.getByLabel('To', { exact: true })
       const option = await waitFor(
         'the other agent in the list',
         () => choice.locator('option').allInnerTexts(),
@@ -481,21 +481,21 @@ describe('several tabs', () => {
         SOON_MS
       )
       await choice.selectOption({ label: option.find(each => each.startsWith(to!.name))! })
-      await giver.getByLabel('Amount').fill('nothing')
-      await giver.getByRole('button', { name: 'Send' }).click()
-      await giver.getByText('Enter an amount above zero').waitFor()
-      await giver.getByLabel('Amount').fill('1,000')
-      await giver.getByRole('button', { name: 'Send' }).click()
-      await giver.getByText('“1,000” could mean 1000 or 1.').waitFor()
-      await giver.getByLabel('Amount').fill('2.5')
-      await giver.getByRole('button', { name: 'Send' }).click()
-      await giver.getByText(`Sent to the network: 2.5 to ${to!.name}`).waitFor()
+      await sender.getByLabel('Amount').fill('nothing')
+      await sender.getByRole('button', { name: 'Send' }).click()
+      await sender.getByText('Enter an amount above zero').waitFor()
+      await sender.getByLabel('Amount').fill('1,000')
+      await sender.getByRole('button', { name: 'Send' }).click()
+      await sender.getByText('“1,000” could mean 1000 or 1.').waitFor()
+      await sender.getByLabel('Amount').fill('2.5')
+      await sender.getByRole('button', { name: 'Send' }).click()
+      await sender.getByText(`Sent to the network: 2.5 to ${to!.name}`).waitFor()
       const sentence = `${from!.name} sends 2.5 to ${to!.name}`
-      await waitFor(`"${sentence}" to become final in the recipient’s tab`, () => finalTransaction(taker, sentence, from!.finalHeight), Boolean, SOON_MS)
+      await waitFor(`"${sentence}" to become final in the recipient’s tab`, () => hasFinalTransaction(recipient, sentence, from!.finalHeight), Boolean, SOON_MS)
 
-      await showScreen(giver, '#/')
-      await giver.getByRole('button', { name: 'Invite' }).first().click()
-      const link = await giver.getByRole('dialog', { name: 'Invite' }).locator('.link code').innerText()
+      await showScreen(sender, '#/')
+      await sender.getByRole('button', { name: 'Invite' }).first().click()
+      const link = await sender.getByRole('dialog', { name: 'Invite' }).locator('.link code').innerText()
       const guest = await openPage(await newContext(), link)
       pages.push(guest)
       await guest.getByRole('button', { name: /^Join as / }).click()
@@ -505,8 +505,8 @@ describe('several tabs', () => {
 })
 
 it('causes no console errors, warnings, security policy violations or third-party requests in any test above', () => {
-  const complaints = pages.flatMap(page => consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line)))
-  expect(complaints).toEqual([])
+  const problems = pages.flatMap(page => consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line)))
+  expect(problems).toEqual([])
   expect(foreignRequests).toEqual([])
   expect(pages.length).toBeGreaterThan(5)
 })

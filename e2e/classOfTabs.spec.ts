@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { press } from './support/classroom'
 import { joinTab, status, waitForStatus } from './support/node'
-import { look, lookAway, openPage } from './support/page'
+import { showTab, hideTab, openPage } from './support/page'
 import { translate } from './support/translator'
 import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
@@ -24,67 +24,67 @@ describe('a class without a server', () => {
       const founder = await joinTab(context, url, 'unseen')
       pages.push(founder)
       const { name, networkId } = await status(founder)
-      const wall = await openPage(context, `${url}#/class`)
-      const onWall = (what: string, text: string | RegExp) =>
+      const projector = await openPage(context, `${url}#/class`)
+      const waitForProjector = (what: string, text: string | RegExp) =>
         waitFor(
           what,
-          () => wall.locator('body').innerText(),
+          () => projector.locator('body').innerText(),
           shown => (typeof text === 'string' ? shown.includes(text) : text.test(shown)),
           SOON_MS
         )
-      pages.push(wall)
-      await onWall('the joining instructions', 'Open another tab in this browser and press “Take part”.')
+      pages.push(projector)
+      await waitForProjector('the joining instructions', 'Open another tab in this browser and press “Take part”.')
 
-      const abroad = await openPage(context, `${url}#/class`)
-      pages.push(abroad)
-      await abroad.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
-      await abroad.waitForLoadState('networkidle')
-      await translate(abroad)
-      await abroad.getByRole('heading', { name: 'NO STUDENTS HAVE JOINED YET.' }).waitFor()
+      const translated = await openPage(context, `${url}#/class`)
+      pages.push(translated)
+      await translated.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
+      await translated.waitForLoadState('networkidle')
+      await translate(translated)
+      await translated.getByRole('heading', { name: 'NO STUDENTS HAVE JOINED YET.' }).waitFor()
 
       const students = []
       for (let i = 0; i < STUDENTS; i++) students.push(await joinTab(context, url, 'unseen'))
       pages.push(...students)
       const voting = students.map(student => waitForStatus(student, 'the student to become a validator', each => each.validator && each.quorum.validators > STUDENTS, VOTES_MS))
       const names = (await Promise.all(voting)).map(each => each.name)
-      const shown = await onWall('the students', `${STUDENTS} students are here`)
+      const shown = await waitForProjector('the students', `${STUDENTS} students are here`)
       expect(names.filter(each => !shown.includes(each))).toEqual([])
       expect(shown, 'the founder must not be listed as a student').not.toContain(`${name}\nvoting`)
 
-      await abroad.getByRole('heading', { name: `${STUDENTS} STUDENTS ARE HERE.` }).waitFor()
-      expect(await abroad.locator('body').innerText(), 'a translated projector view must keep updating and leave names untranslated').toContain(names[0]!)
-      await abroad.close()
+      await translated.getByRole('heading', { name: `${STUDENTS} STUDENTS ARE HERE.` }).waitFor()
+      expect(await translated.locator('body').innerText(), 'a translated projector view must keep updating and leave names untranslated').toContain(names[0]!)
+      await translated.close()
 
       // Open the teacher's screen through the link on the founder's page, as a teacher would.
-      await look(founder)
+      await showTab(founder)
       const [teacher] = await Promise.all([context.waitForEvent('page'), founder.getByRole('link', { name: 'Teacher’s screen' }).click()])
-      await lookAway(founder)
+      await hideTab(founder)
       pages.push(teacher)
       await press(teacher, /^Split the room/)
       await press(teacher, 'Run it now')
-      await onWall('the halves without a quorum', 'Cannot finalise blocks')
+      await waitForProjector('the halves without a quorum', 'Cannot finalise blocks')
       await press(teacher, 'Back to normal')
-      await onWall('the experiment’s result', 'Neither half finalised a block.')
+      await waitForProjector('the experiment’s result', 'Neither half finalised a block.')
       const { finalHeight } = await status(founder)
       await waitForStatus(students[0]!, 'new final blocks after the partition heals', each => each.finalHeight > finalHeight, SOON_MS)
 
       await founder.close()
       await teacher.getByText('The tab that hosted this class was closed.').waitFor()
-      const heir = await joinTab(context, url, 'unseen')
-      pages.push(heir)
-      expect((await status(heir)).name, 'the next tab must take over the founder’s key').toBe(name)
+      const successor = await joinTab(context, url, 'unseen')
+      pages.push(successor)
+      expect((await status(successor)).name, 'the next tab must take over the founder’s key').toBe(name)
       await teacher.getByText('The tab that hosted this class was closed.').waitFor({ state: 'detached' })
-      await onWall('the same class', `${STUDENTS} students are here`)
+      await waitForProjector('the same class', `${STUDENTS} students are here`)
 
       await press(teacher, 'Next class')
       await press(teacher, 'Open a new room')
       const rooms = await waitFor(
         'all tabs in one new room',
-        async () => new Set((await Promise.all([heir, ...students].map(status))).map(each => each.networkId)),
+        async () => new Set((await Promise.all([successor, ...students].map(status))).map(each => each.networkId)),
         found => found.size === 1 && !found.has(networkId),
         VOTES_MS
       )
       expect(rooms.size).toBe(1)
-      await onWall('the next class', `${STUDENTS} students are here`)
+      await waitForProjector('the next class', `${STUDENTS} students are here`)
     }))
 })

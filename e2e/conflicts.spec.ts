@@ -27,7 +27,7 @@ const report = reporter(
   () => server.output()
 )
 
-async function joined(): Promise<Page> {
+async function joinNewTab(): Promise<Page> {
   const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
   contexts.push(context)
   const page = await openPage(context, `${server.url}/`)
@@ -45,17 +45,17 @@ describe('a conflict', () => {
   it('is disputed in one tab, voted on by keyboard, and shown with a proof of its outcome in the accused’s tab', () =>
     report('conflict', async () => {
       server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
-      pages = await Promise.all([joined(), joined(), joined()])
-      const [twoFaced, judge, bringer] = pages as [Page, Page, Page]
-      const { name } = await status(twoFaced)
+      pages = await Promise.all([joinNewTab(), joinNewTab(), joinNewTab()])
+      const [accused, voter, accuser] = pages as [Page, Page, Page]
+      const { name } = await status(accused)
       const conflicts = (page: Page) => page.getByRole('region', { name: 'Conflicts' })
       for (const page of pages) await showScreen(page, '#/alliances')
-      await conflicts(twoFaced).getByText('There are no conflicts in this room').waitFor()
+      await conflicts(accused).getByText('There are no conflicts in this room').waitFor()
 
       // The accused joins two mutually exclusive alliances. Each partner signs in good faith.
-      for (const other of [judge, bringer]) {
+      for (const other of [voter, accuser]) {
         const { publicKey } = (await status(other)) as unknown as { publicKey: string }
-        const sent = await twoFaced.evaluate(intent => (window.quorumble as unknown as { submit(intent: object): Promise<{ ok: boolean }> }).submit(intent), {
+        const sent = await accused.evaluate(intent => (window.quorumble as unknown as { submit(intent: object): Promise<{ ok: boolean }> }).submit(intent), {
           kind: 'propose-alliance',
           members: [publicKey],
           purpose: 'defence',
@@ -66,15 +66,15 @@ describe('a conflict', () => {
         await other.getByRole('button', { name: 'Accept' }).click()
       }
 
-      const fact = conflicts(bringer).getByRole('button', { name: `Dispute: ${name}` })
-      await fact.waitFor()
-      await fact.press('Enter')
-      const dialog = bringer.getByRole('dialog', { name: 'Open a dispute?' })
+      const disputeButton = conflicts(accuser).getByRole('button', { name: `Dispute: ${name}` })
+      await disputeButton.waitFor()
+      await disputeButton.press('Enter')
+      const dialog = accuser.getByRole('dialog', { name: 'Open a dispute?' })
       expect(await dialog.innerText()).toContain('final blocks are never reversed')
       await dialog.getByRole('button', { name: 'Open the dispute' }).press('Enter')
 
       const card = (page: Page, decided: boolean) => conflicts(page).locator(`[data-conflict][data-decided="${decided}"]`)
-      for (const page of [judge, bringer]) {
+      for (const page of [voter, accuser]) {
         await card(page, false)
           .getByText(/blocks? left/)
           .waitFor()
@@ -83,22 +83,22 @@ describe('a conflict', () => {
           .press('Space')
         await card(page, false).getByRole('button', { name: 'Submit' }).press('Enter')
       }
-      await card(twoFaced, false).getByText('This dispute is about you, so you cannot give an opinion.').waitFor()
-      expect(await card(twoFaced, false).getByRole('radio').count()).toBe(0)
+      await card(accused, false).getByText('This dispute is about you, so you cannot give an opinion.').waitFor()
+      expect(await card(accused, false).getByRole('radio').count()).toBe(0)
 
-      await card(twoFaced, true)
+      await card(accused, true)
         .getByText(/“Keep the first” has more than half of the weight \(2 of 2\)/)
         .waitFor()
-      expect(await card(twoFaced, true).innerText()).toContain(`The second alliance ends, and ${name} pays the penalty for breaking it`)
-      await twoFaced.locator('[data-alliance][data-status="broken"]').waitFor()
-      expect(await twoFaced.locator('[data-alliance][data-status="active"]').count()).toBe(1)
+      expect(await card(accused, true).innerText()).toContain(`The second alliance ends, and ${name} pays the penalty for breaking it`)
+      await accused.locator('[data-alliance][data-status="broken"]').waitFor()
+      expect(await accused.locator('[data-alliance][data-status="active"]').count()).toBe(1)
 
-      const { height } = await status(twoFaced)
-      await waitForStatus(twoFaced, 'the outcome to be in a final state', each => each.finalHeight > height, SOON_MS)
-      await card(twoFaced, true)
+      const { height } = await status(accused)
+      await waitForStatus(accused, 'the outcome to be in a final state', each => each.finalHeight > height, SOON_MS)
+      await card(accused, true)
         .getByRole('link', { name: /this conflict/ })
         .click()
-      await twoFaced.getByRole('heading', { name: 'This proof is valid' }).waitFor()
+      await accused.getByRole('heading', { name: 'This proof is valid' }).waitFor()
     }))
 })
 
@@ -112,7 +112,7 @@ describe('a discarded history', () => {
       await server.kill('SIGTERM')
       await cp(dataDir, backup, { recursive: true })
       server = await startServer({ port, dataDir })
-      const page = await joined()
+      const page = await joinNewTab()
       pages = [page]
       const { publicKey: to } = await serverStatus(server.url)
       expect(await page.evaluate(intent => window.quorumble.submit(intent), { kind: 'transfer', to, amount: '7' })).toMatchObject({ ok: true })

@@ -5,8 +5,8 @@ import { openPage } from './support/page'
 import { waitForStatus } from './support/node'
 import { withoutServer } from './support/withoutServer'
 
-const page = readFileSync(new URL('../docs/CONSOLE.md', import.meta.url), 'utf8')
-const examples = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(match => match[1]!)
+const markdown = readFileSync(new URL('../docs/CONSOLE.md', import.meta.url), 'utf8')
+const examples = [...markdown.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(match => match[1]!)
 /** Allows for a tab to found a network and finalise its first blocks. */
 const FIRST_BLOCKS_MS = 30_000
 
@@ -19,7 +19,7 @@ it('runs every example in docs/CONSOLE.md without a failed call', () =>
     await tab.waitForFunction(() => window.quorumble !== undefined)
     expect(examples.length).toBeGreaterThan(4)
     for (const [i, example] of examples.entries()) {
-      const refused = await tab.evaluate(async code => {
+      const failures = await tab.evaluate(async code => {
         const answers: unknown[] = []
         const call =
           (fn: (...args: unknown[]) => unknown) =>
@@ -34,7 +34,7 @@ it('runs every example in docs/CONSOLE.md without a failed call', () =>
         await (new Function('quorumble', `return (async () => {${code}})()`) as (api: unknown) => Promise<void>)(watched)
         return answers.filter(answer => (answer as { ok?: boolean } | null)?.ok === false)
       }, example)
-      expect(refused, example).toEqual([])
+      expect(failures, example).toEqual([])
       if (i === 0) await waitForStatus(tab, 'the first final blocks', each => each.finalHeight >= 3, FIRST_BLOCKS_MS)
     }
   }))

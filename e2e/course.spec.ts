@@ -14,22 +14,22 @@ import { waitFor } from './support/wait'
 
 const NODES = 5
 /** Exceeds the number of tab stops on any lab screen. */
-const MOST_TABS = 150
+const MAX_TAB_PRESSES = 150
 /** Allows for simulating the run again after an action, and for checking the level. */
-const JUDGED_MS = 2500
+const VERDICT_MS = 2500
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
 
 /**
  * Finds the first enabled control with this name. Answers to earlier questions remain on the page,
  * disabled.
  */
-function offered(page: Page, role: 'button' | 'link' | 'radio', name: string | RegExp): Locator {
+function findEnabled(page: Page, role: 'button' | 'link' | 'radio', name: string | RegExp): Locator {
   const all = page.getByRole(role, { name, exact: typeof name === 'string' })
   return (role === 'link' ? all : all.and(page.locator(':enabled'))).first()
 }
 
 /** A user's actions in the lab, independent of the input device. */
-interface Hands {
+interface Controls {
   readonly page: Page
   press(name: string | RegExp, role?: 'button' | 'link' | 'radio'): Promise<void>
   /** Opens a node's details. */
@@ -44,11 +44,11 @@ interface Hands {
   undo(): Promise<void>
 }
 
-class Keys implements Hands {
+class KeyboardControls implements Controls {
   constructor(readonly page: Page) {}
 
-  async #reach(goal: Locator): Promise<void> {
-    for (let tabs = 0; tabs < MOST_TABS; tabs++) {
+  async #tabTo(goal: Locator): Promise<void> {
+    for (let tabs = 0; tabs < MAX_TAB_PRESSES; tabs++) {
       if (await goal.evaluate(element => element === document.activeElement)) return
       await this.page.keyboard.press('Tab')
     }
@@ -56,9 +56,9 @@ class Keys implements Hands {
   }
 
   async press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button'): Promise<void> {
-    const goal = offered(this.page, role, name)
+    const goal = findEnabled(this.page, role, name)
     if (role !== 'radio') {
-      await this.#reach(goal)
+      await this.#tabTo(goal)
       return this.page.keyboard.press('Enter')
     }
     // Tab reaches the checked radio button of a group, or else the first. Arrow keys select the
@@ -66,7 +66,7 @@ class Keys implements Hands {
     const group = this.page.locator(`input[type="radio"][name="${await goal.getAttribute('name')}"]`)
     const [first, all] = [group.first(), await group.count()]
     const chosen = (await group.and(this.page.locator(':checked')).count()) > 0 ? group.and(this.page.locator(':checked')) : first
-    await this.#reach(chosen)
+    await this.#tabTo(chosen)
     await this.page.keyboard.press('Space')
     for (let steps = 0; steps < all && !(await goal.isChecked()); steps++) await this.page.keyboard.press('ArrowDown')
   }
@@ -91,11 +91,11 @@ class Keys implements Hands {
   }
 }
 
-class Fingers implements Hands {
+class TouchControls implements Controls {
   constructor(readonly page: Page) {}
 
   async press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button'): Promise<void> {
-    const goal = offered(this.page, role, name)
+    const goal = findEnabled(this.page, role, name)
     // A user taps a radio button's label.
     await (role === 'radio' ? this.page.locator('label').filter({ has: goal }) : goal).tap()
   }
@@ -134,10 +134,10 @@ class Fingers implements Hands {
   }
 }
 
-const solved = (page: Page): Promise<boolean> =>
+const waitForSolved = (page: Page): Promise<boolean> =>
   page
     .getByText('✓ Solved')
-    .waitFor({ timeout: JUDGED_MS })
+    .waitFor({ timeout: VERDICT_MS })
     .then(
       () => true,
       () => false
@@ -147,17 +147,17 @@ const solved = (page: Page): Promise<boolean> =>
  * Applies an action, and undoes it unless it solves the level.
  * @returns whether the level is solved
  */
-async function tries(hands: Hands, name: string, key: string): Promise<boolean> {
-  const done = hands.page.getByRole('list', { name: 'Faults you have added' }).getByRole('listitem')
+async function tryAction(controls: Controls, name: string, key: string): Promise<boolean> {
+  const done = controls.page.getByRole('list', { name: 'Faults you have added' }).getByRole('listitem')
   const before = await done.count()
-  await hands.act(name, key)
-  if (await solved(hands.page)) return true
-  await hands.undo()
+  await controls.act(name, key)
+  if (await waitForSolved(controls.page)) return true
+  await controls.undo()
   await waitFor(
     'the action to be undone',
     () => done.count(),
     count => count === before,
-    JUDGED_MS
+    VERDICT_MS
   )
   return false
 }
@@ -166,88 +166,88 @@ async function tries(hands: Hands, name: string, key: string): Promise<boolean> 
  * Tries an action on each vote until the level is solved.
  * @param wanted only votes whose detail panel matches this are tried
  */
-async function tryVotes(hands: Hands, wanted: RegExp, name: string, key: string): Promise<void> {
-  for (let vote = 0; await hands.chooseVote(vote); vote++)
-    if (wanted.test(await hands.page.locator('.sheet').innerText()) && (await tries(hands, name, key))) return
+async function tryVotes(controls: Controls, wanted: RegExp, name: string, key: string): Promise<void> {
+  for (let vote = 0; await controls.chooseVote(vote); vote++)
+    if (wanted.test(await controls.page.locator('.sheet').innerText()) && (await tryAction(controls, name, key))) return
 }
 
-async function tryNodes(hands: Hands, name: string, key: string): Promise<void> {
+async function tryNodes(controls: Controls, name: string, key: string): Promise<void> {
   for (let node = 0; node < NODES; node++) {
-    await hands.choose(node)
-    if (await tries(hands, name, key)) return
+    await controls.choose(node)
+    if (await tryAction(controls, name, key)) return
   }
 }
 
-async function lookFor(hands: Hands): Promise<void> {
+async function chooseEachNode(controls: Controls): Promise<void> {
   for (let node = 0; node < NODES; node++) {
-    await hands.choose(node)
-    if (await solved(hands.page)) return
+    await controls.choose(node)
+    if (await waitForSolved(controls.page)) return
   }
 }
 
 /** A solution for each level, in level order. */
-const WAYS: Record<string, (hands: Hands) => Promise<void>> = {
-  fourthVote: async hands => {
-    for (let steps = 0; steps < 40 && !(await hands.page.getByText('✓ Solved').isVisible()); steps++) await hands.press('One step forward')
+const SOLUTIONS: Record<string, (controls: Controls) => Promise<void>> = {
+  fourthVote: async controls => {
+    for (let steps = 0; steps < 40 && !(await controls.page.getByText('✓ Solved').isVisible()); steps++) await controls.press('One step forward')
   },
-  lastToKnow: lookFor,
-  costlyLoss: hands => tryVotes(hands, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
-  freeLoss: hands => tryVotes(hands, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
-  inTime: async hands => {
-    await hands.choose(3)
-    await hands.act('Restart it', 'o')
+  lastToKnow: chooseEachNode,
+  costlyLoss: controls => tryVotes(controls, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
+  freeLoss: controls => tryVotes(controls, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
+  inTime: async controls => {
+    await controls.choose(3)
+    await controls.act('Restart it', 'o')
   },
-  oneMove: hands => hands.press('Partition'),
-  fewestOut: async hands => {
+  oneMove: controls => controls.press('Partition'),
+  fewestOut: async controls => {
     for (const node of [0, 1]) {
-      await hands.choose(node)
-      await hands.act('Crash it', 'o')
+      await controls.choose(node)
+      await controls.act('Crash it', 'o')
     }
   },
-  oneHalf: async hands => {
-    await hands.choose(0)
-    await hands.act('Isolate it', 't')
+  oneHalf: async controls => {
+    await controls.choose(0)
+    await controls.act('Isolate it', 't')
   },
-  stolenTurn: hands => tryNodes(hands, 'Isolate it', 't'),
-  twoTruths: hands => tryNodes(hands, 'Equivocate', 'x'),
-  repair: async hands => {
-    await hands.press('Reconnect')
-    await hands.choose(2)
-    await hands.act('Restart it', 'o')
+  stolenTurn: controls => tryNodes(controls, 'Isolate it', 't'),
+  twoTruths: controls => tryNodes(controls, 'Equivocate', 'x'),
+  repair: async controls => {
+    await controls.press('Reconnect')
+    await controls.choose(2)
+    await controls.act('Restart it', 'o')
   },
-  sentTwice: hands => tryVotes(hands, /vote\n[^]*Sent to (?!Wren)[^]*This message never arrives/, 'Send it twice', '2'),
-  liar: lookFor,
-  slowLink: async hands => {
-    await hands.choose(2)
-    await hands.act('Normal speed', 's')
+  sentTwice: controls => tryVotes(controls, /vote\n[^]*Sent to (?!Wren)[^]*This message never arrives/, 'Send it twice', '2'),
+  liar: chooseEachNode,
+  slowLink: async controls => {
+    await controls.choose(2)
+    await controls.act('Normal speed', 's')
   },
-  fewBack: async hands => {
+  fewBack: async controls => {
     for (const node of [0, 1]) {
-      await hands.choose(node)
-      await hands.act('Restart it', 'o')
+      await controls.choose(node)
+      await controls.act('Restart it', 'o')
     }
   },
-  fewMessages: hands => hands.press(/^Chaos/, 'radio'),
-  noWaiting: hands => hands.press(/^Chaos/, 'radio'),
-  slowWins: hands => hands.press(/^Chaos/, 'radio'),
+  fewMessages: controls => controls.press(/^Chaos/, 'radio'),
+  noWaiting: controls => controls.press(/^Chaos/, 'radio'),
+  slowWins: controls => controls.press(/^Chaos/, 'radio'),
   biggerRoom: async ({ page }) => {
     const nodes = page.getByLabel('Nodes')
     await nodes.focus()
     await nodes.fill('7')
     await page.keyboard.press('Enter')
   },
-  twoFinals: async hands => {
+  twoFinals: async controls => {
     for (const node of [2, 3]) {
-      await hands.choose(node)
-      await hands.act('Equivocate', 'x')
+      await controls.choose(node)
+      await controls.act('Equivocate', 'x')
     }
-    await hands.choose(0)
-    await hands.act('Isolate it', 't')
+    await controls.choose(0)
+    await controls.act('Isolate it', 't')
   }
 }
 
 /** The index of the correct answer, for levels that start with a prediction. */
-const RIGHT: Record<string, number> = { oneMove: 2, fewestOut: 1, oneHalf: 1, fewBack: 1, fewMessages: 0, biggerRoom: 2 }
+const CORRECT_ANSWERS: Record<string, number> = { oneMove: 2, fewestOut: 1, oneHalf: 1, fewBack: 1, fewMessages: 0, biggerRoom: 2 }
 const LESSONS = 12
 
 describe('the lab’s levels and lessons', () => {
@@ -265,33 +265,33 @@ describe('the lab’s levels and lessons', () => {
     () => host.missed.join('\n')
   )
 
-  async function visit(hash: string, isPhone: boolean): Promise<Hands> {
+  async function visit(hash: string, isPhone: boolean): Promise<Controls> {
     const screen = isPhone ? PHONE : { viewport: { width: 1280, height: 800 } }
     const context = await (await sharedBrowser()).newContext({ ...screen, reducedMotion: 'reduce' })
     contexts.push(context)
     page = await openPage(context, host.url + hash)
-    return isPhone ? new Fingers(page) : new Keys(page)
+    return isPhone ? new TouchControls(page) : new KeyboardControls(page)
   }
 
-  const both = <T>(things: readonly T[]): [T, string][] =>
+  const withBothInputs = <T>(things: readonly T[]): [T, string][] =>
     things.flatMap((thing): [T, string][] => [
       [thing, 'by keyboard'],
       [thing, 'by touch']
     ])
-  const levels = both(Object.keys(WAYS).map((name, i) => `${i + 1}, ${name}`))
+  const levels = withBothInputs(Object.keys(SOLUTIONS).map((name, i) => `${i + 1}, ${name}`))
   it.each(levels)('solves level %s, %s', (title, by) =>
     report(`level ${title} ${by}`, async () => {
       const [number, name] = title.split(', ') as [string, string]
-      const hands = await visit(`#/lab/level/${number}`, by === 'by touch')
+      const controls = await visit(`#/lab/level/${number}`, by === 'by touch')
       await page.getByRole('slider', { name: 'Time' }).waitFor()
-      const right = RIGHT[name]
+      const right = CORRECT_ANSWERS[name]
       if (right !== undefined) {
         // The touch run predicts correctly and the keyboard run incorrectly, to cover both
         // messages.
         const answers = page.locator('[aria-labelledby="ask"] button')
-        await hands.press((await answers.nth(by === 'by touch' ? right : (right + 1) % 3).textContent())!)
+        await controls.press((await answers.nth(by === 'by touch' ? right : (right + 1) % 3).textContent())!)
       }
-      await WAYS[name]!(hands)
+      await SOLUTIONS[name]!(controls)
       await page.getByText('✓ Solved').waitFor()
       if (right !== undefined) await page.getByText(by === 'by touch' ? 'That is correct.' : 'That is not what happened.').waitFor()
       expect(await audit(page, `level ${title}`)).toEqual([])
@@ -299,25 +299,25 @@ describe('the lab’s levels and lessons', () => {
     })
   )
 
-  const lessons = both(Array.from({ length: LESSONS }, (_, i) => String(i + 1)))
+  const lessons = withBothInputs(Array.from({ length: LESSONS }, (_, i) => String(i + 1)))
   it.each(lessons)('completes lesson %s %s, whether or not the predictions are correct', (title, by) =>
     report(`lesson ${title} ${by}`, async () => {
-      const hands = await visit(`#/lab/lesson/${title}`, by === 'by touch')
+      const controls = await visit(`#/lab/lesson/${title}`, by === 'by touch')
       const open = page.getByRole('radio').and(page.locator(':enabled'))
       const nameOf = async (answer: Locator): Promise<string> => (await answer.locator('xpath=ancestor::label').textContent())!.trim()
       await open.first().waitFor()
       const first = await nameOf(open.first())
-      await hands.press(first, 'radio')
-      await hands.press('Run the simulation')
+      await controls.press(first, 'radio')
+      await controls.press('Run the simulation')
       await page.getByRole('heading', { name: 'What happened' }).waitFor()
       expect(await audit(page, `lesson ${title}`)).toEqual([])
       await open.first().waitFor()
       const last = await nameOf(open.last())
-      await hands.press(last, 'radio')
-      await hands.press('Run the simulation')
+      await controls.press(last, 'radio')
+      await controls.press('Run the simulation')
       await page.getByRole('heading', { name: 'What happened' }).nth(1).waitFor()
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
-      await hands.press('All lessons', 'link')
+      await controls.press('All lessons', 'link')
       await page.getByText('✓ done').waitFor()
     })
   )

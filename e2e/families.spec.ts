@@ -28,7 +28,7 @@ const INTERVAL_MS = 500
 /** Allows for about twenty blocks, and as many again for plots to mature. */
 const CHAIN_MS = 40_000
 /** How many final blocks are compared across the tabs. */
-const COMPARED = 20
+const COMPARED_BLOCKS = 20
 /** The rules that each room starts with and switches to, in the syntax of `--family`. */
 const ROOMS = [
   ['chaos', 'vision'],
@@ -41,12 +41,12 @@ const ROOMS = [
 ] as const
 /** Shortens the wait until a plot counts, from the default of 32 blocks. */
 const QUICK_PLOTS = 'spacetime,maturity=6'
-const written = (rules: string): string => (rules === 'spacetime' ? QUICK_PLOTS : rules)
+const familyOption = (rules: string): string => (rules === 'spacetime' ? QUICK_PLOTS : rules)
 
 /** The file in which the server records its inputs. */
-const LIFE = 'life.jsonl'
+const RECORDING_FILE = 'life.jsonl'
 
-interface Place {
+interface BlockSummary {
   hash: string
   stateRoot: string
   proposer: string
@@ -63,13 +63,13 @@ class Room {
     private readonly folder: string
   ) {}
 
-  get life(): string {
-    return join(this.folder, LIFE)
+  get recordingPath(): string {
+    return join(this.folder, RECORDING_FILE)
   }
 
   static async open(rules: string): Promise<Room> {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-record-'))
-    const env = { QUORUMBLE_FAMILY: rules, QUORUMBLE_RECORD: join(folder, LIFE) }
+    const env = { QUORUMBLE_FAMILY: rules, QUORUMBLE_RECORD: join(folder, RECORDING_FILE) }
     const room = new Room(await startServer({ by: 'changingServer', intervalMs: INTERVAL_MS, env }), folder)
     const browser = await sharedBrowser()
     room.#contexts = await Promise.all(Array.from({ length: TABS }, () => browser.newContext()))
@@ -81,13 +81,13 @@ class Room {
    * Waits until every tab is a validator and may propose. In Spacetime, it also waits for mature
    * plots, at which point the next winner is no longer known in advance.
    */
-  async allTakePart(family: string): Promise<void> {
+  async waitForAllEligible(family: string): Promise<void> {
     for (const page of this.pages) {
       await waitForStatus(page, 'all nodes in the validator set', each => each.quorum.validators === TABS + 1, CHAIN_MS)
       await waitFor(
         'the tab to be eligible to propose',
         () => page.evaluate(() => window.quorumble!.mining()),
-        told => told?.in_pool === true && (family !== 'spacetime' || told.current_winner === null),
+        mining => mining?.in_pool === true && (family !== 'spacetime' || mining.current_winner === null),
         CHAIN_MS
       )
     }
@@ -99,25 +99,25 @@ class Room {
    */
   async compare(rules: string): Promise<void> {
     const [family = '', mode] = rules.split(':')
-    await this.allTakePart(family)
+    await this.waitForAllEligible(family)
     const from = Math.max(...(await Promise.all(this.pages.map(status))).map(each => each.finalHeight))
-    for (const page of this.pages) await waitForStatus(page, `${COMPARED} more final blocks`, each => each.finalHeight >= from + COMPARED, CHAIN_MS)
-    const [first, ...others] = await Promise.all(this.pages.map(page => chainOf(page, from + 1, COMPARED)))
-    expect(first).toHaveLength(COMPARED)
+    for (const page of this.pages) await waitForStatus(page, `${COMPARED_BLOCKS} more final blocks`, each => each.finalHeight >= from + COMPARED_BLOCKS, CHAIN_MS)
+    const [first, ...others] = await Promise.all(this.pages.map(page => chainOf(page, from + 1, COMPARED_BLOCKS)))
+    expect(first).toHaveLength(COMPARED_BLOCKS)
     for (const other of others) expect(other).toEqual(first)
     for (const each of first!) expect(each.rules).toMatchObject({ family, ...(mode === undefined ? {} : { mode }) })
-    const makers = new Set(first!.map(({ proposer }) => proposer))
-    console.log(`${rules}: ${COMPARED} blocks from height ${from + 1}, proposed by ${makers.size} of ${TABS + 1} nodes`)
+    const proposers = new Set(first!.map(({ proposer }) => proposer))
+    console.log(`${rules}: ${COMPARED_BLOCKS} blocks from height ${from + 1}, proposed by ${proposers.size} of ${TABS + 1} nodes`)
     // In firstToQuorum the fastest block wins, so the server may beat four busy tabs every time.
-    if (rules !== 'midnight:firstToQuorum') expect(makers.size, 'more than one node must win blocks').toBeGreaterThan(1)
+    if (rules !== 'midnight:firstToQuorum') expect(proposers.size, 'more than one node must win blocks').toBeGreaterThan(1)
   }
 
   /** Stops the room and checks that replaying the server's recording gives identical results. */
-  async relive(): Promise<void> {
+  async checkReplay(): Promise<void> {
     const seen = (await (await fetch(`${this.server.url}/api/status`)).json()) as { finalHeight: number }
     await this.#leave()
     await this.server.kill('SIGTERM')
-    const { stdout } = await run(process.execPath, [await programFile('server'), '--data', this.server.dataDir, '--relive', this.life])
+    const { stdout } = await run(process.execPath, [await programFile('server'), '--data', this.server.dataDir, '--relive', this.recordingPath])
     expect(stdout).toMatch(/^\d+ steps replayed, and all of them match the recording/)
     expect(Number(/Final block #(\d+)/.exec(stdout)?.[1])).toBeGreaterThanOrEqual(seen.finalHeight)
   }
@@ -134,17 +134,17 @@ class Room {
 }
 
 /** Returns `count` final blocks from one tab, starting at height `from`. */
-async function chainOf(page: Page, from: number, count: number): Promise<Place[]> {
+async function chainOf(page: Page, from: number, count: number): Promise<BlockSummary[]> {
   return page.evaluate(
     async ([first, length]) => {
-      const places = []
+      const blocks = []
       for (let height = first!; height < first! + length!; height++) {
         const found = await window.quorumble!.block(height)
         if (!found.ok) throw new Error(`height ${height}: ${found.message}`)
         const { hash, stateRoot, proposer, rules } = found.value
-        places.push({ hash, stateRoot, proposer, rules })
+        blocks.push({ hash, stateRoot, proposer, rules })
       }
-      return places
+      return blocks
     },
     [from, count]
   )
@@ -153,21 +153,21 @@ async function chainOf(page: Page, from: number, count: number): Promise<Place[]
 describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules) => {
   let room: Room
   beforeAll(async () => {
-    room = await Room.open(written(rules[0]))
+    room = await Room.open(familyOption(rules[0]))
   })
   afterAll(() => room?.close())
   const report = reporter(
     () => room.pages,
     () => room.server.output(),
     // Save the data directory too, because replaying the recording needs the server's key.
-    () => [room.life, room.server.dataDir]
+    () => [room.recordingPath, room.server.dataDir]
   )
 
-  it.each(rules)(`%s: four tabs and a server agree on the hashes and state roots of ${COMPARED} final blocks`, each =>
+  it.each(rules)(`%s: four tabs and a server agree on the hashes and state roots of ${COMPARED_BLOCKS} final blocks`, each =>
     report(`family ${each}`, async () => {
       if (each !== rules[0]) {
         const [family, mode] = each.split(':')
-        room.server.changeRules(written(each))
+        room.server.changeRules(familyOption(each))
         for (const page of room.pages)
           await waitForStatus(page, `the switch to ${each}`, now => now.family === family && (mode === undefined || now.mode === mode), CHAIN_MS)
       }
@@ -175,7 +175,7 @@ describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules)
     })
   )
 
-  it('replays the server’s recording with identical results', () => report('replay', () => room.relive()))
+  it('replays the server’s recording with identical results', () => report('replay', () => room.checkReplay()))
 })
 
 describe('simulator determinism', () => {
@@ -193,10 +193,10 @@ describe('simulator determinism', () => {
       ] as const
       for (const [family, seed] of SEEDS) {
         const settings = { family, seed, nodes: 4, byzantine: 1, faults: true, virtualSeconds: 120, blockIntervalMs: 2000 }
-        const said = ['--mix', 'fixed', '--family', family, '--nodes', '4', '--byzantine', '1', '--seeds', '1', '--seed-start', String(seed), '--minutes', '2']
+        const args = ['--mix', 'fixed', '--family', family, '--nodes', '4', '--byzantine', '1', '--seeds', '1', '--seed-start', String(seed), '--minutes', '2']
         const [inTab, { stdout }] = await Promise.all([
           page.evaluate(each => window.quorumble!.simulate(each), settings),
-          run(process.execPath, [simulator, ...said, ...(family === 'spacetime' ? ['--plots'] : []), '--real-vrf', '--verbose'])
+          run(process.execPath, [simulator, ...args, ...(family === 'spacetime' ? ['--plots'] : []), '--real-vrf', '--verbose'])
         ])
         const inNode = /log ([0-9a-f]{16})/.exec(stdout)?.[1]
         expect(inTab).toMatchObject({ ok: true })

@@ -152,12 +152,12 @@ describe('a class', () => {
       })
       return openPage(context, `${server.url}/${hash}`)
     }
-    const wall = await open('#/class')
-    await wall.locator('.wall').waitFor()
+    const projector = await open('#/class')
+    await projector.locator('.wall').waitFor()
     const student = await open('')
     await student.getByLabel('Your name, shown to the class').fill('Anna')
     await student.getByRole('button', { name: /^Join as/ }).click()
-    for (const page of [wall, student]) {
+    for (const page of [projector, student]) {
       await waitFor('a wake lock request', () => page.evaluate(() => window.askedForWakeLock), Boolean, SOON_MS)
       expect(uncaught(page)).toEqual([])
     }

@@ -4,18 +4,18 @@
  */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { keyOnDisk } from './support/disk'
+import { readStoredKey } from './support/disk'
 import { crashTab } from './support/interference'
 import { join, joinTab, status, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { withoutServer } from './support/withoutServer'
 
-const PATIENCE_MS = 60_000
+const TIMEOUT_MS = 60_000
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
-const OLD = 'correct horse'
-const NEW = 'battery staple'
+const OLD_PASSPHRASE = 'correct horse'
+const NEW_PASSPHRASE = 'battery staple'
 
-async function putUnder(page: Page, passphrase: string): Promise<void> {
+async function setPassphrase(page: Page, passphrase: string): Promise<void> {
   await showScreen(page, '#/node')
   await page.getByRole('button', { name: 'Add a passphrase' }).click()
   await page.getByLabel('New passphrase').fill(passphrase)
@@ -45,10 +45,10 @@ describe.concurrent('a passphrase-protected key', () => {
       const exported = await page.evaluate(() => window.quorumble!.exportKey())
       if (!exported.ok) throw new Error(exported.message)
       const { secretKey } = JSON.parse(exported.value) as { secretKey: string }
-      expect(await keyOnDisk(page, networkId, 0)).toContain(secretKey)
-      await putUnder(page, OLD)
+      expect(await readStoredKey(page, networkId, 0)).toContain(secretKey)
+      await setPassphrase(page, OLD_PASSPHRASE)
       await page.getByText('You enter its passphrase each time the node starts').waitFor()
-      expect(await keyOnDisk(page, networkId, 0)).not.toContain(secretKey)
+      expect(await readStoredKey(page, networkId, 0)).not.toContain(secretKey)
 
       const second = await joinTab(context, url, 'unseen')
       pages.push(second)
@@ -58,14 +58,14 @@ describe.concurrent('a passphrase-protected key', () => {
       await prompt(page).waitFor()
       await unlock(page, 'wrong horse')
       await page.getByRole('alert').getByText('This is not the passphrase').waitFor()
-      await unlock(page, OLD)
-      const back = await waitForStatus(page, 'the unlocked agent', each => each.agentId === agentId, PATIENCE_MS)
+      await unlock(page, OLD_PASSPHRASE)
+      const back = await waitForStatus(page, 'the unlocked agent', each => each.agentId === agentId, TIMEOUT_MS)
       // New final blocks show that the node can vote with the unlocked key.
-      await waitForStatus(page, 'new final blocks', each => each.finalHeight > back.finalHeight + 1, PATIENCE_MS)
+      await waitForStatus(page, 'new final blocks', each => each.finalHeight > back.finalHeight + 1, TIMEOUT_MS)
       // Restarting the node, as a role change does, reuses the passphrase that this tab already
       // has.
       await page.evaluate(() => window.quorumble!.restart())
-      await waitForStatus(page, 'the agent after a restart', each => each.agentId === agentId, PATIENCE_MS)
+      await waitForStatus(page, 'the agent after a restart', each => each.agentId === agentId, TIMEOUT_MS)
     })
   })
 
@@ -73,24 +73,24 @@ describe.concurrent('a passphrase-protected key', () => {
     await visit('crash during a passphrase change', async ({ url, context, pages }) => {
       pages.push(await openPage(context, url))
       const { agentId } = await join(pages[0]!)
-      let known = OLD
-      await putUnder(pages[0]!, known)
+      let known = OLD_PASSPHRASE
+      await setPassphrase(pages[0]!, known)
       // A change takes several hundred milliseconds, so these delays crash before, during and after
       // the write.
       for (const pause of [50, 700, 1400]) {
-        const next = known === OLD ? NEW : OLD
+        const next = known === OLD_PASSPHRASE ? NEW_PASSPHRASE : OLD_PASSPHRASE
         await pages[0]!.evaluate(([from, to]) => void window.quorumble!.changePassphrase(from, to), [known, next] as const)
         await pages[0]!.waitForTimeout(pause)
         await crashTab(pages[0]!)
         pages[0] = await openPage(context, url)
         await prompt(pages[0]).waitFor()
         await unlock(pages[0], next)
-        const refused = pages[0].getByRole('alert').getByText('This is not the passphrase')
-        const opened = waitForStatus(pages[0], 'a running node', each => each.agentId !== '', PATIENCE_MS).then(() => true)
-        const changed = await Promise.race([opened, refused.waitFor().then(() => false)])
+        const wrongPassphrase = pages[0].getByRole('alert').getByText('This is not the passphrase')
+        const opened = waitForStatus(pages[0], 'a running node', each => each.agentId !== '', TIMEOUT_MS).then(() => true)
+        const changed = await Promise.race([opened, wrongPassphrase.waitFor().then(() => false)])
         if (changed) known = next
         else await unlock(pages[0], known)
-        await waitForStatus(pages[0], `the agent after a crash ${pause} ms into a change`, each => each.agentId === agentId, PATIENCE_MS)
+        await waitForStatus(pages[0], `the agent after a crash ${pause} ms into a change`, each => each.agentId === agentId, TIMEOUT_MS)
       }
     })
   })
@@ -102,15 +102,15 @@ describe.concurrent('a passphrase-protected key', () => {
         const page = await openPage(context, `${url}?role=full`)
         pages.push(page)
         const { agentId } = await join(page)
-        await putUnder(page, OLD)
+        await setPassphrase(page, OLD_PASSPHRASE)
         await page.reload()
         await prompt(page).waitFor()
         expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
         await page.getByRole('button', { name: 'I forgot the passphrase' }).click()
         await page.getByRole('button', { name: /^Erase .* and start again$/ }).click()
-        const anew = await waitForStatus(page, 'a new agent', each => each.agentId !== '' && each.agentId !== agentId, PATIENCE_MS)
+        const newAgent = await waitForStatus(page, 'a new agent', each => each.agentId !== '' && each.agentId !== agentId, TIMEOUT_MS)
         await page.reload()
-        await waitForStatus(page, 'the new agent to start without a passphrase prompt', each => each.agentId === anew.agentId, PATIENCE_MS)
+        await waitForStatus(page, 'the new agent to start without a passphrase prompt', each => each.agentId === newAgent.agentId, TIMEOUT_MS)
       },
       PHONE
     )

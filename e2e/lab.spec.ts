@@ -48,7 +48,7 @@ const digest = async (page: Page): Promise<string> => {
 }
 
 /** Returns the fingerprint that the simulator's command line prints for the same link. */
-async function wordsInNode(query: string): Promise<string> {
+async function digestFromCli(query: string): Promise<string> {
   const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', 'src/sim/cli.ts', '--lab', query])
   return /^four words: (.+)$/m.exec(stdout)![1]!
 }
@@ -96,14 +96,14 @@ describe('the lab', () => {
   it.each([false, true])('does not move the diagram when the headline changes (phone: %s)', phone =>
     report('the lab diagram stays in place', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=3900&a=split.0-1.5900', phone)
-      const [places, lines] = [new Set<number>(), new Set<number>()]
+      const [positions, headingHeights] = [new Set<number>(), new Set<number>()]
       for (const key of `k${'.'.repeat(60)}k.....`) {
         await page.keyboard.press(key)
-        places.add((await page.locator('.stage').boundingBox())!.y)
-        lines.add((await heading(page).boundingBox())!.height)
+        positions.add((await page.locator('.stage').boundingBox())!.y)
+        headingHeights.add((await heading(page).boundingBox())!.height)
       }
-      expect(lines.size).toBeGreaterThan(1)
-      expect([...places]).toHaveLength(1)
+      expect(headingHeights.size).toBeGreaterThan(1)
+      expect([...positions]).toHaveLength(1)
     })
   )
 
@@ -112,12 +112,12 @@ describe('the lab', () => {
       const query = 'r=midnight.lowestHash&n=5&s=5c1&t=6100&a=off.2.4400.9500_lose.vote.3.1.0.0_split.0-1.10000.12000'
       const page = await visit(`#/lab?${query}`)
       expect(await page.getByRole('list', { name: 'Faults you have added' }).getByRole('listitem').count()).toBe(3)
-      expect(await digest(page)).toBe(await wordsInNode(query))
+      expect(await digest(page)).toBe(await digestFromCli(query))
       // This link includes custom rules, whose code the page loads on demand.
       const own = 'r=chaos&n=4&s=2b&t=4100&a=off.3.4400.6000&j=1const-20rank-3dnode-3d-3enode-2emade'
       await showScreen(page, `#/lab?${own}`)
       await page.getByRole('button', { name: 'Rules: Yours' }).waitFor()
-      expect(await digest(page)).toBe(await wordsInNode(own))
+      expect(await digest(page)).toBe(await digestFromCli(own))
       // Open other links without reloading the page.
       await showScreen(page, '#/lab?r=yesterday&s=1')
       await page.getByText('there is no family yesterday. The run is shown without this change.', { exact: false }).waitFor()
@@ -128,8 +128,8 @@ describe('the lab', () => {
   it('runs custom rules, reports the line of an error, and compares the rules with the built-in families', () =>
     report('custom rules', async () => {
       const page = await visit('#/lab')
-      let arrive = (): void => undefined
-      const typed = new Promise<void>(resolve => (arrive = resolve))
+      let releaseEditor = (): void => undefined
+      const typed = new Promise<void>(resolve => (releaseEditor = resolve))
       await page.route('**/CodeMirror-*.js', async route => {
         await typed
         await route.continue()
@@ -139,7 +139,7 @@ describe('the lab', () => {
       const editor = page.getByRole('textbox', { name: 'Your own rules' })
       await editor.fill('function rank(node) {\n  return node.missing.made\n}')
       // When the code editor loads and replaces the plain text field, it must keep the focus.
-      arrive()
+      releaseEditor()
       await page.locator('.cm-editor').waitFor()
       await page.keyboard.press('Control+Enter')
       await page.getByRole('alert').filter({ hasText: 'Line 2' }).waitFor()
@@ -214,8 +214,8 @@ describe('the lab', () => {
       pages.push(page)
       await page.getByText('This tab is only watching', { exact: false }).waitFor()
       expect(await audit(page, 'the replay in a tab that is not a node')).toEqual([])
-      const broken: string[] = []
-      page.on('pageerror', ({ message }) => broken.push(message))
+      const pageErrors: string[] = []
+      page.on('pageerror', ({ message }) => pageErrors.push(message))
       await join(page)
       // Leave the lab and return through the link on the Chain screen.
       await showScreen(page, '#/chain')
@@ -224,7 +224,7 @@ describe('the lab', () => {
         .filter({ hasText: /block #\d+/ })
         .waitFor()
       expect(await audit(page, 'the last minutes of a room')).toEqual([])
-      expect(broken).toEqual([])
+      expect(pageErrors).toEqual([])
       await page.keyboard.press('End')
       await heading(page)
         .filter({ hasText: /block #\d+ is final/ })

@@ -13,16 +13,16 @@ import { openPage } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { crowd, intervalHere, waitFor } from './support/wait'
+import { loadFactor, scaleBlockInterval, waitFor } from './support/wait'
 
 const VISITORS = 4
 /** About an hour of blocks, too many for a new node to replay. */
-const GROWN = { blocks: 2001, agents: 1, validators: 1, changes: 0, replaced: 0 }
-const SEAT_MS = 60_000
+const LONG_CHAIN = { blocks: 2001, agents: 1, validators: 1, changes: 0, replaced: 0 }
+const BECOME_VALIDATOR_MS = 60_000
 /** Allows five seconds to detect a vanished node, and then a few blocks. */
 const PAUSE_MS = 30_000
 /** The longest acceptable time from opening the page to seeing new final blocks. */
-const WELCOME_MS = 10_000
+const MAX_JOIN_MS = 10_000
 /**
  * The longest acceptable gap between final blocks while new nodes sync, register and become
  * validators.
@@ -35,7 +35,7 @@ describe('visitors who join and leave a room', () => {
   const pages: Page[] = []
 
   beforeAll(async () => {
-    const { dataDir } = await longChain({ ...GROWN, livingMs: intervalHere(1000) })
+    const { dataDir } = await longChain({ ...LONG_CHAIN, livingMs: scaleBlockInterval(1000) })
     server = await startServer({ by: 'npm start', dataDir })
     context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
   })
@@ -66,7 +66,7 @@ describe('visitors who join and leave a room', () => {
    * Joins in a new tab.
    * @returns the tab, and the time from opening it until it had two new final blocks
    */
-  async function welcome(): Promise<{ page: Page; ms: number }> {
+  async function timeJoin(): Promise<{ page: Page; ms: number }> {
     const { finalHeight } = await room()
     const opened = Date.now()
     const page = await visitor()
@@ -91,7 +91,7 @@ describe('visitors who join and leave a room', () => {
     return longest
   }
   /** Returns the time until two more blocks are final, in seconds. */
-  async function goesOn(): Promise<number> {
+  async function timeProgress(): Promise<number> {
     const since = Date.now()
     const { finalHeight } = await room()
     await waitFor('two more final blocks', room, status => status.finalHeight >= finalHeight + 2, PAUSE_MS)
@@ -100,16 +100,16 @@ describe('visitors who join and leave a room', () => {
 
   it('syncs four simultaneous tabs to a 2,000-block chain within ten seconds and makes them validators, without a pause in finality', () =>
     report('joining', async () => {
-      const welcomes = Promise.all(Array.from({ length: VISITORS }, welcome))
-      const seated = welcomes.then(() => waitFor('all four visitors in the validator set', room, ({ quorum }) => quorum.validators === VISITORS + 1, SEAT_MS))
-      const gap = await longestGap(seated)
-      await seated
-      const times = (await welcomes).map(({ ms }) => ms)
+      const joins = Promise.all(Array.from({ length: VISITORS }, timeJoin))
+      const allVoting = joins.then(() => waitFor('all four visitors in the validator set', room, ({ quorum }) => quorum.validators === VISITORS + 1, BECOME_VALIDATOR_MS))
+      const gap = await longestGap(allVoting)
+      await allVoting
+      const times = (await joins).map(({ ms }) => ms)
       console.log(
         `seconds from opening the page to two new final blocks: ${times.map(ms => (ms / 1000).toFixed(1)).join(', ')}; longest gap: ${(gap / 1000).toFixed(1)}`
       )
-      expect(Math.max(...times)).toBeLessThan(WELCOME_MS * crowd())
-      expect(gap).toBeLessThan(LONGEST_GAP_MS * crowd())
+      expect(Math.max(...times)).toBeLessThan(MAX_JOIN_MS * loadFactor())
+      expect(gap).toBeLessThan(LONGEST_GAP_MS * loadFactor())
     }))
 
   it('keeps finalising as tabs close, navigate away or crash and the server restarts, and then admits a new visitor', () =>
@@ -118,13 +118,13 @@ describe('visitors who join and leave a room', () => {
       const pauses: number[] = []
       for (const leave of [() => closed.close(), () => away.goto('about:blank'), restartServer, () => crashTab(killed), () => last.close()]) {
         await leave()
-        pauses.push(await goesOn())
+        pauses.push(await timeProgress())
       }
       console.log(`seconds to two final blocks after each departure or restart: ${pauses.map(pause => pause.toFixed(1)).join(', ')}`)
       await restartServer()
-      const { ms } = await welcome()
+      const { ms } = await timeJoin()
       console.log(`seconds from opening the page to two final blocks: ${(ms / 1000).toFixed(1)}`)
-      expect(ms).toBeLessThan(WELCOME_MS * crowd())
+      expect(ms).toBeLessThan(MAX_JOIN_MS * loadFactor())
     }))
 
   it('pauses when every visitor vanishes without a goodbye, and continues after --re-anchor', () =>
@@ -132,15 +132,15 @@ describe('visitors who join and leave a room', () => {
       // One visitor is left from the previous test. With two more, the server holds a quarter of
       // the weight.
       const visitors = [pages.at(-1)!, await visitor(), await visitor()]
-      await waitFor('four validators', room, ({ quorum }) => quorum.validators === 4 && quorum.present === 4, SEAT_MS)
+      await waitFor('four validators', room, ({ quorum }) => quorum.validators === 4 && quorum.present === 4, BECOME_VALIDATOR_MS)
       await Promise.all(visitors.map(page => crashTab(page)))
       const output = async () => server.output()
-      await waitFor('the pause in the terminal', output, text => text.includes('The room is paused'), SEAT_MS)
+      await waitFor('the pause in the terminal', output, text => text.includes('The room is paused'), BECOME_VALIDATOR_MS)
       const { finalHeight, networkId } = await room()
       expect(await (await fetch(`${server.url}/healthz`)).json()).toMatchObject({ ok: true, paused: true })
 
       await restartServer(['--re-anchor'])
-      await waitFor('the forced restart', output, text => text.includes('The forced restart succeeded'), SEAT_MS)
+      await waitFor('the forced restart', output, text => text.includes('The forced restart succeeded'), BECOME_VALIDATOR_MS)
       const after = await room()
       expect(after).toMatchObject({ networkId, quorum: { validators: 1 } })
       expect(after.finalHeight).toBeGreaterThan(finalHeight)

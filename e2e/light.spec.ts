@@ -7,8 +7,8 @@ import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { join, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
-import { consoleOf, look, lookAway, openPage } from './support/page'
-import type { Gaze } from './support/page'
+import { consoleOf, showTab, hideTab, openPage } from './support/page'
+import type { TabVisibility } from './support/page'
 import { reporter } from './support/report'
 import type { NodeStatus } from './support/node'
 import { startServer } from './support/server'
@@ -20,11 +20,11 @@ const BLOCK_INTERVAL_MS = 500
 const FULL_TABS = 3
 const JOIN_MS = 40_000
 /** Allows for registering and entering the validator set four epochs later. */
-const SEAT_MS = 90_000
+const BECOME_VALIDATOR_MS = 90_000
 const SOON_MS = 40_000
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
 
-interface Proving {
+interface ProofApi {
   prove(subject: string): Promise<{ ok: true; value: string } | { ok: false; code: string }>
   checkProof(
     text: string
@@ -58,7 +58,7 @@ describe('a light tab', () => {
   )
   const lightStatus = async () => (await status(light)) as LightStatus
 
-  async function joined(context: BrowserContext, gaze?: Gaze): Promise<Page> {
+  async function joinNewTab(context: BrowserContext, gaze?: TabVisibility): Promise<Page> {
     const page = await openPage(context, server.url, gaze)
     pages.push(page)
     await join(page)
@@ -66,9 +66,9 @@ describe('a light tab', () => {
   }
 
   /** Requests a proof in `page`, verifies it there and returns the proved balance. */
-  const proved = (page: Page, subject: string) =>
+  const provedBalance = (page: Page, subject: string) =>
     page.evaluate(async asked => {
-      const api = window.quorumble as unknown as Proving
+      const api = window.quorumble as unknown as ProofApi
       const text = await api.prove(asked)
       if (!text.ok) return { balance: null, code: text.code }
       const checked = await api.checkProof(text.value)
@@ -78,14 +78,14 @@ describe('a light tab', () => {
 
   it('reaches the final head on a phone, stores no blocks, and shows its balance with a proof', () =>
     report('light head', async () => {
-      await Promise.all(Array.from({ length: FULL_TABS }, () => joined(desktop, 'unseen')))
+      await Promise.all(Array.from({ length: FULL_TABS }, () => joinNewTab(desktop, 'unseen')))
       await waitFor(
         'four validators',
         () => serverStatus(server.url),
         each => each.quorum.validators >= FULL_TABS + 1,
-        SEAT_MS
+        BECOME_VALIDATOR_MS
       )
-      light = await joined(phone)
+      light = await joinNewTab(phone)
       expect(await lightStatus()).toMatchObject({ role: 'light', eligible: false })
       const own = await waitFor('a verified head close to the server’s', lightStatus, each => each.finalHeight > 0 && each.reasonCode === 'light', JOIN_MS)
       const there = await serverStatus(server.url)
@@ -93,12 +93,12 @@ describe('a light tab', () => {
       expect(own.reason).toContain('This light node does not vote')
       await waitFor(
         'a proof of its registration',
-        () => proved(light, `agent/${own.publicKey}`),
+        () => provedBalance(light, `agent/${own.publicKey}`),
         each => each.balance === '100000',
         SOON_MS
       )
       file = await light.evaluate(async key => {
-        const text = await (window.quorumble as unknown as Proving).prove(`agent/${key}`)
+        const text = await (window.quorumble as unknown as ProofApi).prove(`agent/${key}`)
         return text.ok ? text.value : ''
       }, own.publicKey)
       await light.getByText('Light node').first().waitFor()
@@ -137,14 +137,14 @@ describe('a light tab', () => {
   it('starts from a room link’s checkpoint, and rejects a link that is damaged or conflicts with its chain', () =>
     report('light checkpoint', async () => {
       const [sharer] = pages
-      await look(sharer!)
+      await showTab(sharer!)
       await sharer!.getByRole('button', { name: 'Invite' }).first().click()
       const dialog = sharer!.getByRole('dialog', { name: 'Invite' })
       await dialog.getByLabel('With a checkpoint').check()
       await dialog.getByText(/^The checkpoint is block #\d+/).waitFor()
       const link = await dialog.locator('.link code').innerText()
       await sharer!.keyboard.press('Escape')
-      await lookAway(sharer!)
+      await hideTab(sharer!)
       const [, height, hash] = /checkpoint=(\d+)-([0-9a-f]{64})$/.exec(link)!
       expect((await sharer!.evaluate(at => window.quorumble!.block(at), Number(height))) as object).toMatchObject({ ok: true, value: { hash } })
 
@@ -157,7 +157,7 @@ describe('a light tab', () => {
       await note.getByText(`Verification starts at the link’s checkpoint, block #${height} (${hash!.slice(0, 16)}`).waitFor()
       const own = await waitForStatus(guest, 'a head above the checkpoint', each => each.finalHeight > Number(height), SOON_MS)
       const file = await guest.evaluate(async () => {
-        const text = await (window.quorumble as unknown as Proving).prove('head')
+        const text = await (window.quorumble as unknown as ProofApi).prove('head')
         return text.ok ? text.value : text.code
       })
       expect(JSON.parse(file)).toMatchObject({ checkpoint: { height: Number(height), hash } })
@@ -183,16 +183,16 @@ describe('a light tab', () => {
     report('light transfer', async () => {
       const to = ((await status(pages[0]!)) as LightStatus).publicKey
       const key = (await lightStatus()).publicKey
-      const before = await proved(pages[0]!, `agent/${to}`)
-      const sent = await light.evaluate(target => (window.quorumble as unknown as Proving).submit({ kind: 'transfer', to: target, amount: '1500' }), to)
+      const before = await provedBalance(pages[0]!, `agent/${to}`)
+      const sent = await light.evaluate(target => (window.quorumble as unknown as ProofApi).submit({ kind: 'transfer', to: target, amount: '1500' }), to)
       expect(sent).toMatchObject({ ok: true })
       await waitFor(
         'a proof of its new balance',
-        () => proved(light, `agent/${key}`),
+        () => provedBalance(light, `agent/${key}`),
         each => each.balance === '98500',
         SOON_MS
       )
-      const after = await proved(pages[0]!, `agent/${to}`)
+      const after = await provedBalance(pages[0]!, `agent/${to}`)
       expect(Number(after.balance) - Number(before.balance)).toBeGreaterThanOrEqual(1500)
       // The light node registers and immediately leaves the validator set. If those land in
       // different blocks, it is a validator for one epoch.
@@ -232,7 +232,7 @@ describe('a light tab', () => {
       await light.getByRole('button', { name: 'Vote, too' }).first().click()
       const after = await waitFor('a full node', lightStatus, each => each.role === 'full', JOIN_MS)
       expect(after.agentId).toBe(before.agentId)
-      await waitForStatus(light, 'membership of the validator set', each => each.validator, SEAT_MS)
+      await waitForStatus(light, 'membership of the validator set', each => each.validator, BECOME_VALIDATOR_MS)
       const { finalHeight } = await serverStatus(server.url)
       await waitForAgreement([() => status(light), () => status(pages[0]!), () => serverStatus(server.url)], finalHeight + 4, SOON_MS)
       // The page stays subscribed while its node is replaced, which must not cause errors.

@@ -6,9 +6,9 @@
 import { rm } from 'node:fs/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { LightTab } from './support/lightTab'
-import type { LightFigures } from './support/lightTab'
+import type { LightSyncStats } from './support/lightTab'
 import { longChain } from './support/longChain'
-import type { MadeChain } from '../scripts/makeChain'
+import type { GeneratedChain } from '../scripts/makeChain'
 import { serverStatus } from './support/node'
 import { showScreen } from './support/page'
 import { reporter } from './support/report'
@@ -25,12 +25,12 @@ const CAP_BYTES = 64 * 1024
 const QUORUM = 21
 
 describe('a long chain', () => {
-  let chain: MadeChain
+  let chain: GeneratedChain
   let server: RunningServer
   let meter: WireMeter
   let tab: LightTab
   /** Measurements from the tab's first visit. */
-  let first: LightFigures
+  let first: LightSyncStats
   beforeAll(async () => {
     chain = await longChain(CHAIN)
     server = await startServer({ dataDir: chain.dataDir })

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { Classroom, press } from './support/classroom'
 import { hashAt, serverStatus, status, waitForStatus } from './support/node'
-import { consoleOf, look, lookAway, openPage, showScreen } from './support/page'
+import { consoleOf, showTab, hideTab, openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -38,10 +38,10 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
   )
 
   /** Tabs stay in the background except while they are used, because drawing costs the most CPU. */
-  async function using(tab: Page, action: () => Promise<unknown>): Promise<void> {
-    await look(tab)
+  async function inForeground(tab: Page, action: () => Promise<unknown>): Promise<void> {
+    await showTab(tab)
     await action()
-    await lookAway(tab)
+    await hideTab(tab)
   }
 
   /** Waits for two more final blocks and checks that every node has the same final hash. */
@@ -62,7 +62,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
         contexts.push(context)
         const tab = await openPage(context, server.url, 'unseen')
         tabs.push(tab)
-        await using(tab, async () => {
+        await inForeground(tab, async () => {
           await button(tab, 'Take part').click()
           await waitForStatus(tab, 'an identity', each => each.agentId !== '', BLOCKS_MS)
         })
@@ -84,7 +84,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       const tab = tabs[0]!
       const before = await status(tab)
       await tab.reload()
-      await using(tab, () => waitForStatus(tab, 'the restarted validator', each => each.validator && each.finalHeight >= before.finalHeight, BLOCKS_MS))
+      await inForeground(tab, () => waitForStatus(tab, 'the restarted validator', each => each.validator && each.finalHeight >= before.finalHeight, BLOCKS_MS))
       expect((await status(tab)).agentId).toBe(before.agentId)
       expect(await hashAt(tab, before.finalHeight)).toBe(before.finalHash)
       await expectProgress()
@@ -93,14 +93,14 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
   it('shows a meme published in one tab in another tab', () =>
     report('main job meme', async () => {
       const [author, viewer] = tabs as [Page, Page]
-      await using(author, async () => {
+      await inForeground(author, async () => {
         await author.getByRole('link', { name: 'Make', exact: true }).click()
         await button(author, /^Finish line/).click()
         await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
         await button(author, 'Publish').click()
         await author.getByTestId('progress').filter({ hasText: 'Final in block' }).waitFor()
       })
-      await using(viewer, async () => {
+      await inForeground(viewer, async () => {
         await showScreen(viewer, '#/memes/gallery')
         await viewer.locator('[data-meme] canvas[data-painted]').first().waitFor()
         expect(await viewer.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain('Finish line')
@@ -112,9 +112,9 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       const [proposer, partner, observer] = tabs as [Page, Page, Page]
       const { name } = await status(partner)
       for (const tab of tabs) await showScreen(tab, '#/alliances')
-      await using(proposer, () => button(proposer, `Propose to ${name}`).click())
-      await using(partner, () => button(partner, 'Accept').click())
-      await using(observer, async () => {
+      await inForeground(proposer, () => button(proposer, `Propose to ${name}`).click())
+      await inForeground(partner, () => button(partner, 'Accept').click())
+      await inForeground(observer, async () => {
         await observer.getByRole('region', { name: 'Alliances and offers' }).getByText('All', { exact: true }).click()
         expect(await observer.locator('[data-alliance][data-status="active"]').innerText()).toContain(name)
       })
@@ -134,7 +134,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
               })
             })
         )
-      await using(tab, async () => {
+      await inForeground(tab, async () => {
         await showScreen(tab, '#/agent')
         await tab.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
         await button(tab, 'The grinder').click()
@@ -176,8 +176,8 @@ describe('a class', { tags: 'quick' }, () => {
       await room.enter('Ben', { phone: true })
       await press(room.teacher, /^Split the room/)
       await press(room.teacher, 'Ask the class')
-      for (const student of room.students) await room.at(student, () => press(student, /Neither half/))
-      expect(await room.onWall('both answers', /2 of \d+ have answered/)).toContain('2 of 2 have answered')
+      for (const student of room.students) await room.asStudent(student, () => press(student, /Neither half/))
+      expect(await room.waitForProjector('both answers', /2 of \d+ have answered/)).toContain('2 of 2 have answered')
     }))
 })
 

@@ -20,7 +20,7 @@ const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 40_000
 const SOON_MS = 30_000
 /** The number of memes whose delivery to the other tabs is timed. */
-const TIMED = 12
+const TIMED_MEMES = 12
 /**
  * Three tabs are enough for these tests. `QUORUMBLE_MEME_TABS=9` times delivery to eight other tabs
  * (see docs/FIGURES.md).
@@ -87,9 +87,9 @@ const PAYLOADS = [
 let server: RunningServer
 let context: BrowserContext | undefined
 let pages: Page[] = []
-const foreign: string[] = []
+const foreignRequests: string[] = []
 
-interface Watched {
+interface AttackSignals {
   pwned?: unknown
   violations?: string[]
 }
@@ -97,7 +97,7 @@ interface Watched {
 beforeAll(async () => {
   server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
   const opened = (context = await newContext())
-  pages = await Promise.all(Array.from({ length: TABS }, () => joined(opened)))
+  pages = await Promise.all(Array.from({ length: TABS }, () => openAndJoin(opened)))
   // All members vote only once the room has four. In a smaller room it is enough that their
   // registrations are final.
   await Promise.all(
@@ -112,16 +112,16 @@ afterAll(async () => {
 
 async function newContext(): Promise<BrowserContext> {
   const opened = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce', acceptDownloads: true })
-  watchRequests(opened, server.url, foreign)
+  watchRequests(opened, server.url, foreignRequests)
   await opened.addInitScript(() => {
-    const watched = globalThis as unknown as Watched
-    watched.violations = []
-    addEventListener('securitypolicyviolation', event => watched.violations!.push(`${event.violatedDirective}: ${event.blockedURI}`))
+    const globals = globalThis as unknown as AttackSignals
+    globals.violations = []
+    addEventListener('securitypolicyviolation', event => globals.violations!.push(`${event.violatedDirective}: ${event.blockedURI}`))
   })
   return opened
 }
 
-async function joined(context: BrowserContext): Promise<Page> {
+async function openAndJoin(context: BrowserContext): Promise<Page> {
   const page = await openPage(context, `${server.url}/`)
   await page.getByRole('button', { name: 'Take part' }).click()
   await waitForStatus(page, 'a live node', each => each !== null && each.agentId !== '', JOIN_MS)
@@ -133,7 +133,7 @@ const report = reporter(
   () => server.output()
 )
 const recipeId = (page: Page) => page.getByTestId('recipe-id').innerText()
-const progress = (page: Page, what: RegExp) =>
+const waitForProgress = (page: Page, what: RegExp) =>
   waitFor(
     `the progress message to match ${what}`,
     () => page.getByTestId('progress').innerText(),
@@ -147,49 +147,49 @@ const progress = (page: Page, what: RegExp) =>
  */
 const submit = (page: Page, intent: unknown) =>
   page.evaluate(
-    wanted => (globalThis as unknown as { quorumble: { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> } }).quorumble.submit(wanted),
+    request => (globalThis as unknown as { quorumble: { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> } }).quorumble.submit(request),
     intent
   )
 
 describe('memes', () => {
   it('finalises a meme made with three taps from the first screen, and shows it in the other tabs', () =>
     report('meme in three taps', async () => {
-      const [maker, ...others] = pages as [Page, Page, Page]
+      const [author, ...others] = pages as [Page, Page, Page]
       for (const page of others) await showScreen(page, '#/memes/gallery')
-      await maker.getByRole('link', { name: 'Make', exact: true }).click()
-      await maker.getByRole('button', { name: /^Finish line/ }).click()
+      await author.getByRole('link', { name: 'Make', exact: true }).click()
+      await author.getByRole('button', { name: /^Finish line/ }).click()
       // The node must calculate the meme's size even while status updates keep arriving.
-      await maker.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
-      await maker.getByRole('button', { name: 'Publish' }).click()
-      await progress(maker, /Final in block/)
+      await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
+      await author.getByRole('button', { name: 'Publish' }).click()
+      await waitForProgress(author, /Final in block/)
       for (const page of others) {
         await page.locator('[data-meme]').first().waitFor()
         await page.locator('[data-meme] canvas[data-painted]').first().waitFor()
         expect(await page.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain('Finish line')
       }
-      await maker.getByTestId('progress').getByRole('link').click()
-      await maker.getByRole('link', { name: /^block #/ }).click()
-      await maker.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
+      await author.getByTestId('progress').getByRole('link').click()
+      await author.getByRole('link', { name: /^block #/ }).click()
+      await author.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
     }))
 
   it('publishes an attached meme in its author’s next block', () =>
     report('attached meme', async () => {
-      const [maker] = pages as [Page, Page, Page]
-      await showScreen(maker, '#/memes')
-      await maker.getByRole('button', { name: /^The line/ }).click()
-      await maker.getByRole('button', { name: 'Attach to my next block' }).click()
-      await progress(maker, /Final in block/)
-      await maker.getByTestId('progress').getByRole('link').click()
-      const { name } = await status(maker)
-      await maker.getByRole('link', { name: /^block #/ }).click()
-      await maker.getByText(/publishes a meme/).waitFor()
+      const [author] = pages as [Page, Page, Page]
+      await showScreen(author, '#/memes')
+      await author.getByRole('button', { name: /^The line/ }).click()
+      await author.getByRole('button', { name: 'Attach to my next block' }).click()
+      await waitForProgress(author, /Final in block/)
+      await author.getByTestId('progress').getByRole('link').click()
+      const { name } = await status(author)
+      await author.getByRole('link', { name: /^block #/ }).click()
+      await author.getByText(/publishes a meme/).waitFor()
       // The meme is in a block proposed by its author, unless that block lost to another.
-      expect(await maker.locator('main').innerText()).toContain(name)
+      expect(await author.locator('main').innerText()).toContain(name)
     }))
 
   it('shows reactions and remixes on the original meme', () =>
     report('remix', async () => {
-      const [maker, viewer] = pages as [Page, Page, Page]
+      const [author, viewer] = pages as [Page, Page, Page]
       await showScreen(viewer, '#/memes/gallery')
       const original = viewer.locator('[data-meme]').last()
       const id = (await original.getAttribute('data-meme'))!
@@ -200,10 +200,10 @@ describe('memes', () => {
       await viewer.getByText('Sticker', { exact: true }).click()
       await viewer.getByRole('button', { name: 'crown', exact: true }).click()
       await viewer.getByRole('button', { name: 'Publish' }).click()
-      await progress(viewer, /Final in block/)
-      await showScreen(maker, `#/memes/meme/${id}`)
-      await maker.getByText('Remixed as').waitFor()
-      await maker.getByRole('button', { name: 'Love: 1' }).waitFor()
+      await waitForProgress(viewer, /Final in block/)
+      await showScreen(author, `#/memes/meme/${id}`)
+      await author.getByText('Remixed as').waitFor()
+      await author.getByRole('button', { name: 'Love: 1' }).waitFor()
     }))
 
   it('lets a keyboard user move, resize, reorder and delete a layer from the layer list', () =>
@@ -244,31 +244,31 @@ describe('memes', () => {
 
   it('delivers every meme to every tab, and logs the latency', () =>
     report('publish to seen', async () => {
-      const [maker, ...others] = pages as [Page, Page, Page]
+      const [author, ...others] = pages as [Page, Page, Page]
       for (const page of others) {
         await showScreen(page, '#/memes/gallery')
         await page.getByTestId('meme-count').filter({ hasText: 'on this chain' }).waitFor()
       }
-      const seen: number[] = []
-      const timed = [...Array(TIMED).keys()]
+      const latencies: number[] = []
+      const timed = [...Array(TIMED_MEMES).keys()]
       for (const i of timed) {
-        const text = `timed meme number ${i} of ${TIMED}`
+        const text = `timed meme number ${i} of ${TIMED_MEMES}`
         const at = Date.now()
         const draft = { content: { format: 'text', text }, caption: '', tags: [], references: [], targets: [] }
-        expect(await submit(maker, { kind: 'meme', draft, attach: false })).toMatchObject({ ok: true })
+        expect(await submit(author, { kind: 'meme', draft, attach: false })).toMatchObject({ ok: true })
         const times = await Promise.all(
           others.map(async page => {
             await page.locator(`[data-meme] [role="img"][aria-label*="${text}"]`).first().waitFor({ state: 'attached' })
             return Date.now()
           })
         )
-        seen.push(...times.map(time => time - at))
+        latencies.push(...times.map(time => time - at))
       }
-      seen.sort((a, b) => a - b)
+      latencies.sort((a, b) => a - b)
       console.log(
-        `meme delivery latency (${seen.length} deliveries to ${others.length} tabs, block interval ${server.intervalMs!} ms): median ${seen[seen.length >> 1]} ms, p95 ${seen[Math.floor(seen.length * 0.95)]} ms`
+        `meme delivery latency (${latencies.length} deliveries to ${others.length} tabs, block interval ${server.intervalMs!} ms): median ${latencies[latencies.length >> 1]} ms, p95 ${latencies[Math.floor(latencies.length * 0.95)]} ms`
       )
-      expect(seen).toHaveLength(timed.length * others.length)
+      expect(latencies).toHaveLength(timed.length * others.length)
     }))
 
   it('lets the user draw while the node processes blocks, and logs the longest main-thread task', () =>
@@ -278,9 +278,9 @@ describe('memes', () => {
       await page.getByRole('button', { name: 'Start over' }).click()
       await page.getByText('Draw', { exact: true }).click()
       await page.evaluate(() => {
-        const watched = globalThis as unknown as { tasks: number[] }
-        watched.tasks = []
-        new PerformanceObserver(list => watched.tasks.push(...list.getEntries().map(entry => entry.duration))).observe({ type: 'longtask' })
+        const globals = globalThis as unknown as { tasks: number[] }
+        globals.tasks = []
+        new PerformanceObserver(list => globals.tasks.push(...list.getEntries().map(entry => entry.duration))).observe({ type: 'longtask' })
       })
       await page.bringToFront()
       const box = (await page.locator('.frame canvas').boundingBox())!
@@ -347,7 +347,7 @@ describe('alliances', () => {
  * Builds a decompression bomb: a square white PNG of `side` pixels per side, whose file size is
  * tiny in comparison.
  */
-function bomb(side: number): Buffer {
+function pngBomb(side: number): Buffer {
   const chunk = (type: string, data: Buffer) => {
     const length = Buffer.alloc(4)
     length.writeUInt32BE(data.length)
@@ -367,20 +367,20 @@ function bomb(side: number): Buffer {
 }
 
 describe('hostile memes', () => {
-  const untouched = async (page: Page) => {
-    const watched = await page.evaluate(() => {
-      const { pwned, violations } = globalThis as unknown as Watched
+  const expectNoAttack = async (page: Page) => {
+    const globals = await page.evaluate(() => {
+      const { pwned, violations } = globalThis as unknown as AttackSignals
       return { pwned: pwned ?? null, violations: violations ?? [] }
     })
-    expect(watched).toEqual({ pwned: null, violations: [] })
-    expect(foreign).toEqual([])
+    expect(globals).toEqual({ pwned: null, violations: [] })
+    expect(foreignRequests).toEqual([])
   }
 
   /**
    * Enters each payload in turn and lets the page render in between. Playwright's `fill` would take
    * a minute for this.
    */
-  const typed = (field: Locator, most: number) =>
+  const typePayloads = (field: Locator, maxLength: number) =>
     field.evaluate(
       async (node: HTMLInputElement | HTMLTextAreaElement, texts) => {
         for (const text of texts) {
@@ -389,40 +389,40 @@ describe('hostile memes', () => {
           await new Promise(resolve => requestAnimationFrame(resolve))
         }
       },
-      PAYLOADS.map(payload => payload.slice(0, most))
+      PAYLOADS.map(payload => payload.slice(0, maxLength))
     )
 
   it('runs no code and fetches nothing for payloads in any text field, in the author’s tab or a viewer’s', () =>
     report('payloads', async () => {
-      const [maker, viewer] = pages as [Page, Page, Page]
+      const [author, viewer] = pages as [Page, Page, Page]
       // A background tab renders only once a second.
-      await maker.bringToFront()
+      await author.bringToFront()
       // Leave and reopen the studio to reset the tool that earlier tests selected.
-      await showScreen(maker, '#/')
-      await showScreen(maker, '#/memes')
-      await maker.getByRole('button', { name: 'Start over' }).click()
-      await maker.getByRole('button', { name: '“When the clock says midnight”', exact: true }).click()
-      const fields = [maker.getByLabel('Text', { exact: true }).and(maker.locator('textarea')), maker.getByLabel('Caption'), maker.getByLabel('Tags')]
-      for (const field of fields) await typed(field, 160)
-      await maker.getByRole('button', { name: 'Add', exact: true }).click()
+      await showScreen(author, '#/')
+      await showScreen(author, '#/memes')
+      await author.getByRole('button', { name: 'Start over' }).click()
+      await author.getByRole('button', { name: '“When the clock says midnight”', exact: true }).click()
+      const fields = [author.getByLabel('Text', { exact: true }).and(author.locator('textarea')), author.getByLabel('Caption'), author.getByLabel('Tags')]
+      for (const field of fields) await typePayloads(field, 160)
+      await author.getByRole('button', { name: 'Add', exact: true }).click()
       for (const kind of ['Text', 'ASCII'] as const) {
-        await maker.getByRole('radio', { name: kind, exact: true }).first().check({ force: true })
-        await typed(maker.locator('.side textarea'), 1000)
+        await author.getByRole('radio', { name: kind, exact: true }).first().check({ force: true })
+        await typePayloads(author.locator('.side textarea'), 1000)
       }
-      await maker.getByRole('button', { name: 'Start over' }).click()
-      await untouched(maker)
+      await author.getByRole('button', { name: 'Start over' }).click()
+      await expectNoAttack(author)
       await showScreen(viewer, '#/memes/gallery')
       let published = 0
       for (const [i, payload] of PAYLOADS.entries()) {
         const layer = { kind: 'text', x: 500, y: 500, size: 60, turn: 0, colour: 0, style: 'bold', text: `${i} ${payload}`.slice(0, 160) }
         const content = i % 2 === 0 ? { format: 'picture', picture: { template: 0, ground: 1, layers: [layer] } } : { format: 'text', text: `${i} ${payload}` }
         const draft = { content, caption: payload.slice(0, 280), tags: [payload.slice(0, 24)], references: [], targets: [] }
-        const sent = await submit(maker, { kind: 'meme', draft, attach: false })
+        const sent = await submit(author, { kind: 'meme', draft, attach: false })
         if (sent.ok) published++
         // The mempool holds at most 64 transactions per sender.
-        if (i % 20 === 19) await drained(maker)
+        if (i % 20 === 19) await waitForEmptyMempool(author)
       }
-      await drained(maker)
+      await waitForEmptyMempool(author)
       expect(published).toBeGreaterThanOrEqual(0.8 * PAYLOADS.length)
       await viewer.bringToFront()
       await viewer.locator('[data-meme]').first().waitFor()
@@ -438,11 +438,11 @@ describe('hostile memes', () => {
         await viewer.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
       }
       await viewer.locator('[data-meme] canvas[data-painted]').first().waitFor()
-      for (const page of [maker, viewer]) await untouched(page)
+      for (const page of [author, viewer]) await expectNoAttack(page)
       expect(pages.flatMap(page => consoleOf(page)).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 
-  const drained = (page: Page) => waitForStatus(page, 'an empty mempool', each => each.mempool === 0, SOON_MS)
+  const waitForEmptyMempool = (page: Page) => waitForStatus(page, 'an empty mempool', each => each.mempool === 0, SOON_MS)
 
   it.each([
     [
@@ -452,9 +452,9 @@ describe('hostile memes', () => {
       /Only PNG, JPEG, WebP and GIF files can be opened/
     ],
     ['page.png', 'image/png', Buffer.from('<!doctype html><script>window.pwned=1</script>'), /Only PNG, JPEG, WebP and GIF files can be opened/],
-    ['huge.png', 'image/png', bomb(20_000), /This picture is too large/],
-    ['cut.png', 'image/png', bomb(64).subarray(0, 50), /cannot read this picture/],
-    ['fat.png', 'image/png', Buffer.concat([bomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
+    ['huge.png', 'image/png', pngBomb(20_000), /This picture is too large/],
+    ['cut.png', 'image/png', pngBomb(64).subarray(0, 50), /cannot read this picture/],
+    ['fat.png', 'image/png', Buffer.concat([pngBomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
   ] as const)('rejects the hostile picture %s with an explanation', (name, mimeType, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]
@@ -465,7 +465,7 @@ describe('hostile memes', () => {
       await page.locator('input[type=file]').setInputFiles(path)
       await page.getByRole('alert').filter({ hasText: message }).waitFor()
       expect(mimeType).toContain('image')
-      await untouched(page)
+      await expectNoAttack(page)
     })
   )
 })

@@ -16,7 +16,7 @@ import { build, preview, type PreviewServer } from 'vite'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { programFile } from '../scripts/lib/programs.mjs'
 import { INSECURE_HOST, launchBrowser, sharedBrowser } from './support/chromium'
-import { crowd, waitFor } from './support/wait'
+import { loadFactor, waitFor } from './support/wait'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const HARNESS = 'src/platform/contract/harness'
@@ -72,7 +72,7 @@ describe('the network in real tabs', () => {
 
   beforeAll(async () => {
     dist = await mkdtemp(join(tmpdir(), 'quorumble-network-'))
-    const config = { configFile: false, root: join(root, HARNESS), base: './', logLevel: 'error', worker: { format: 'es' } } as const
+    const config = { configFile: false, root: join(root, HARNESS), baseline: './', logLevel: 'error', worker: { format: 'es' } } as const
     await build({ ...config, build: { outDir: dist, emptyOutDir: true, target: 'es2023' } })
     server = await preview({ ...config, build: { outDir: dist }, preview: { host: '127.0.0.1', port: 0, allowedHosts: [INSECURE_HOST] } })
     port = (server.httpServer.address() as AddressInfo).port
@@ -148,7 +148,7 @@ describe('the network in real tabs', () => {
    * not enough, because newly connected peers may not have exchanged subscriptions yet, and
    * indirect routes may be partitioned.
    */
-  const sayUntilHeard = (what: string, first: string, last: string, isHeard: (all: State[]) => boolean) =>
+  const publishUntilReceived = (what: string, first: string, last: string, isReceived: (all: State[]) => boolean) =>
     waitFor(
       what,
       async () => {
@@ -156,7 +156,7 @@ describe('the network in real tabs', () => {
         await call(pages.at(-1)!, { op: 'publish', text: last })
         return states()
       },
-      isHeard,
+      isReceived,
       DELIVERED_MS
     )
 
@@ -173,7 +173,7 @@ describe('the network in real tabs', () => {
     await waitFor('all tabs to notice that the relay is gone', states, all => all.every(({ info }) => info.relays[0]!.state !== 'connected'), LINKED_MS)
   }
 
-  const worstGap = (moments: number[]) => moments.slice(1).reduce((worst, moment, index) => Math.max(worst, moment - moments[index]!), 0)
+  const longestGap = (times: number[]) => times.slice(1).reduce((worst, time, index) => Math.max(worst, time - times[index]!), 0)
 
   // These tests must run in order, because each leaves the room in the state that the next one
   // needs.
@@ -204,7 +204,7 @@ describe('the network in real tabs', () => {
       const relayId = all[0]!.links.find(({ transport }) => transport === 'websocket')!.peerId
       // The relay also forwards gossip, so a partition must cut it off too.
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [ids[2], ids[3], relayId] })
-      await sayUntilHeard('gossip within each side of the partition', 'left', 'right', ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right'))
+      await publishUntilReceived('gossip within each side of the partition', 'left', 'right', ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right'))
       expect(await call(pages[0]!, { op: 'request', peer: ids[2], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
       expect(await call(pages[2]!, { op: 'request', peer: ids[0], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
       const cut = await states()
@@ -215,8 +215,8 @@ describe('the network in real tabs', () => {
         [false, false]
       ])
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [] })
-      const isAcross = ([, left, right]: State[]) => right!.texts.includes('healed left') && left!.texts.includes('healed right')
-      await sayUntilHeard('gossip across the healed partition', 'healed left', 'healed right', isAcross)
+      const hasCrossed = ([, left, right]: State[]) => right!.texts.includes('healed left') && left!.texts.includes('healed right')
+      await publishUntilReceived('gossip across the healed partition', 'healed left', 'healed right', hasCrossed)
       await expectRequests()
     })
 
@@ -238,13 +238,13 @@ describe('the network in real tabs', () => {
       await killRelay()
       await expectGossip('orphaned')
       await expectRequests()
-      const [speaker, listener] = pages as [Page, Page]
-      await call(listener, { op: 'clearArrivals' })
-      await listener.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals.splice(0))
+      const [sender, receiver] = pages as [Page, Page]
+      await call(receiver, { op: 'clearArrivals' })
+      await receiver.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals.splice(0))
       // One page blocks its main thread while the other publishes every few milliseconds for twice
       // as long.
-      const blocked = listener.evaluate(ms => void setTimeout(() => (globalThis as unknown as { harness: Harness }).harness.block(ms), 200), BLOCK_MS)
-      const spoken = speaker.evaluate(async ms => {
+      const blocked = receiver.evaluate(ms => void setTimeout(() => (globalThis as unknown as { harness: Harness }).harness.block(ms), 200), BLOCK_MS)
+      const published = sender.evaluate(async ms => {
         const { harness } = globalThis as unknown as { harness: Harness }
         const end = performance.now() + ms
         for (let count = 0; performance.now() < end; count++) {
@@ -252,14 +252,14 @@ describe('the network in real tabs', () => {
           await new Promise(resolve => setTimeout(resolve, 5))
         }
       }, 2 * BLOCK_MS)
-      await Promise.all([blocked, spoken])
-      const { arrivals } = await call<State>(listener, { op: 'state' })
-      const pageArrivals = await listener.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals)
+      await Promise.all([blocked, published])
+      const { arrivals } = await call<State>(receiver, { op: 'state' })
+      const pageArrivals = await receiver.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals)
       console.log(
-        `main thread blocked for ${BLOCK_MS} ms: longest gap ${Math.round(worstGap(arrivals))} ms in the worker, ${Math.round(worstGap(pageArrivals))} ms in the page, ${arrivals.length} messages`
+        `main thread blocked for ${BLOCK_MS} ms: longest gap ${Math.round(longestGap(arrivals))} ms in the worker, ${Math.round(longestGap(pageArrivals))} ms in the page, ${arrivals.length} messages`
       )
-      expect(worstGap(pageArrivals)).toBeGreaterThan(BLOCK_MS * 0.9)
-      expect(worstGap(arrivals)).toBeLessThan(WORKER_GAP_MS * crowd())
+      expect(longestGap(pageArrivals)).toBeGreaterThan(BLOCK_MS * 0.9)
+      expect(longestGap(arrivals)).toBeLessThan(WORKER_GAP_MS * loadFactor())
     })
   })
 

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, status } from './support/node'
-import { look, lookAway, openPage } from './support/page'
+import { showTab, hideTab, openPage } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -24,22 +24,22 @@ describe('a newcomer', () => {
   let page: Page
   let friend: Page
   /** The display names of the newcomer and the friend. */
-  let own = ''
-  let other = ''
+  let ownName = ''
+  let friendName = ''
 
-  async function browserOf(device: typeof LAPTOP | typeof PHONE): Promise<BrowserContext> {
+  async function openContext(device: typeof LAPTOP | typeof PHONE): Promise<BrowserContext> {
     const context = await (await sharedBrowser()).newContext(device)
     contexts.push(context)
     return context
   }
-  const seat = (on: Page, name: string) => on.getByRole('button', { name: new RegExp(`^${name}, online`) })
-  const nameOn = async (on: Page) => /^You are (.+)\. /.exec(await on.getByText(/^You are .+\. (No other node is connected|Your messages reach)/).innerText())![1]!
+  const nodeButton = (on: Page, name: string) => on.getByRole('button', { name: new RegExp(`^${name}, online`) })
+  const readOwnName = async (on: Page) => /^You are (.+)\. /.exec(await on.getByText(/^You are .+\. (No other node is connected|Your messages reach)/).innerText())![1]!
 
   beforeAll(async () => {
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
-    ;[page, friend] = await Promise.all([openPage(await browserOf(LAPTOP), server.url), joinTab(await browserOf(LAPTOP), server.url, 'unseen')])
+    ;[page, friend] = await Promise.all([openPage(await openContext(LAPTOP), server.url), joinTab(await openContext(LAPTOP), server.url, 'unseen')])
     pages.push(page, friend)
-    other = (await status(friend)).name
+    friendName = (await status(friend)).name
   })
   afterAll(async () => {
     await Promise.all(contexts.map(context => context.close()))
@@ -54,9 +54,9 @@ describe('a newcomer', () => {
     report('take part', async () => {
       await page.getByRole('button', { name: 'Take part' }).click()
       await page.getByRole('heading', { level: 1, name: /^You|^Your|block/ }).waitFor()
-      own = await nameOn(page)
-      await seat(page, own).waitFor()
-      await seat(page, other).waitFor()
+      ownName = await readOwnName(page)
+      await nodeButton(page, ownName).waitFor()
+      await nodeButton(page, friendName).waitFor()
     }))
 
   it('finds out why a block won', () =>
@@ -76,13 +76,13 @@ describe('a newcomer', () => {
       // The QR code in the dialog encodes the same link.
       const link = await invitation.getByText(/^http/).innerText()
       await invitation.getByRole('button', { name: 'Close' }).click()
-      const phone = await openPage(await browserOf(PHONE), link)
+      const phone = await openPage(await openContext(PHONE), link)
       pages.push(phone)
       const join = phone.getByRole('button', { name: /^Join as / })
       const name = (await join.innerText()).replace('Join as ', '')
       await join.tap()
       await phone.getByRole('link', { name: 'Make a meme' }).waitFor()
-      await seat(page, name).waitFor()
+      await nodeButton(page, name).waitFor()
     }))
 
   it('makes a meme and sees it on a block', () =>
@@ -100,22 +100,22 @@ describe('a newcomer', () => {
 
   it('proposes an alliance to another node, which accepts', () =>
     report('ally', async () => {
-      await seat(page, other).click()
-      const card = page.getByRole('dialog', { name: other })
+      await nodeButton(page, friendName).click()
+      const card = page.getByRole('dialog', { name: friendName })
       await card.getByRole('button', { name: 'Propose an alliance' }).click()
-      await look(friend)
-      await friend.getByRole('link', { name: `Answer ${own}` }).click()
+      await showTab(friend)
+      await friend.getByRole('link', { name: `Answer ${ownName}` }).click()
       await friend.getByRole('button', { name: 'Accept' }).click()
       await card.getByText('You are allies.').waitFor()
-      await lookAway(friend)
+      await hideTab(friend)
     }))
 
   it('sends units to another node', () =>
     report('send', async () => {
-      const card = page.getByRole('dialog', { name: other })
+      const card = page.getByRole('dialog', { name: friendName })
       await card.getByRole('textbox', { name: 'Amount' }).fill('2.5')
       await card.getByRole('button', { name: 'Send' }).click()
-      await card.getByText(`2.5 to ${other}`).waitFor()
+      await card.getByText(`2.5 to ${friendName}`).waitFor()
       expect(await audit(page, 'dialog for another node')).toEqual([])
       await page.setViewportSize(LAPTOP.viewport)
       await card.getByRole('button', { name: 'Close' }).click()
@@ -130,7 +130,7 @@ describe('a newcomer', () => {
         .last()
         .click()
       await page.getByRole('heading', { name: /^Block #\d+$/ }).waitFor()
-      expect(await page.locator('main').innerText()).toMatch(new RegExp(`proposed by\\s+${own}\\s+you`))
+      expect(await page.locator('main').innerText()).toMatch(new RegExp(`proposed by\\s+${ownName}\\s+you`))
     }))
 
   it('returns later as the same agent without pressing anything', () =>
@@ -138,7 +138,7 @@ describe('a newcomer', () => {
       const context = page.context()
       await page.close()
       pages.push((page = await openPage(context, server.url)))
-      await page.getByText(`You are ${own}.`).waitFor()
-      await seat(page, own).waitFor()
+      await page.getByText(`You are ${ownName}.`).waitFor()
+      await nodeButton(page, ownName).waitFor()
     }))
 })

@@ -9,11 +9,11 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { crashTab } from './support/interference'
 import { hashAt, joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
 import type { NodeStatus } from './support/node'
-import { look, lookAway, showScreen } from './support/page'
+import { showTab, hideTab, showScreen } from './support/page'
 import { reporter, withReport } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { MIB, plots, plotsWhen } from './support/plots'
+import { MIB, plots, waitForPlots } from './support/plots'
 import { waitFor } from './support/wait'
 
 /** A short interval, so that the validator set changes quickly. */
@@ -27,23 +27,23 @@ const BACK_AT_TIP_MS = 5_000
  */
 const TENTATIVE_MS = 60_000
 
-const readers = (pages: readonly Page[]): (() => Promise<NodeStatus>)[] => pages.map(page => () => status(page))
+const statusReaders = (pages: readonly Page[]): (() => Promise<NodeStatus>)[] => pages.map(page => () => status(page))
 
-async function agreeAt(pages: readonly Page[], more: number, timeoutMs = SET_CHANGE_MS): Promise<NodeStatus> {
+async function waitForMoreFinalBlocks(pages: readonly Page[], count: number, timeoutMs = SET_CHANGE_MS): Promise<NodeStatus> {
   const from = Math.max(...(await Promise.all(pages.map(page => status(page)))).map(each => each.finalHeight))
-  return (await waitForAgreement(readers(pages), from + more, timeoutMs))[0]!
+  return (await waitForAgreement(statusReaders(pages), from + count, timeoutMs))[0]!
 }
 
-function directTo(others: readonly NodeStatus[]): (each: NodeStatus) => boolean {
+function hasDirectLinksTo(others: readonly NodeStatus[]): (each: NodeStatus) => boolean {
   return each => others.every(other => other.peerId === each.peerId || each.peers.some(peer => peer.peerId === other.peerId && peer.transport === 'webrtc'))
 }
 
-async function everybodyDirect(pages: readonly Page[]): Promise<void> {
+async function waitForDirectLinks(pages: readonly Page[]): Promise<void> {
   const all = await Promise.all(pages.map(page => status(page)))
-  await Promise.all(pages.map((page, i) => waitForStatus(page, `tab ${i} to connect to all others by WebRTC`, directTo(all), JOIN_MS)))
+  await Promise.all(pages.map((page, i) => waitForStatus(page, `tab ${i} to connect to all others by WebRTC`, hasDirectLinksTo(all), JOIN_MS)))
 }
 
-async function everybodyVotes(pages: readonly Page[], validators: number): Promise<void> {
+async function waitForValidators(pages: readonly Page[], validators: number): Promise<void> {
   await Promise.all(
     pages.map((page, i) =>
       waitForStatus(page, `tab ${i} to be one of ${validators} validators`, each => each.validator && each.quorum.validators === validators, SET_CHANGE_MS)
@@ -54,9 +54,9 @@ async function everybodyVotes(pages: readonly Page[], validators: number): Promi
 /** Checks that the Node screen lists `what` among the missing browser features. */
 async function expectMissing(page: Page, what: string): Promise<void> {
   await showScreen(page, '#/node')
-  await look(page)
+  await showTab(page)
   await page.getByText(what, { exact: false }).first().waitFor()
-  await lookAway(page)
+  await hideTab(page)
 }
 
 // Two of the tabs use an insecure origin, like students who open a teacher's LAN address.
@@ -73,7 +73,7 @@ describe('four tabs and a server', () => {
     pages = await Promise.all(contexts.map((context, i) => joinTab(context, i < 2 ? insecure : server.url, 'unseen')))
     // This tab submits a transaction after the server is gone. It must be visible now, because only
     // visible tabs prefetch the code for that.
-    await look(pages[2]!)
+    await showTab(pages[2]!)
   })
 
   afterAll(async () => {
@@ -88,12 +88,12 @@ describe('four tabs and a server', () => {
 
   it('agree on ten final blocks, with the same hash and state root', () =>
     report('one chain', async () => {
-      const all = await waitForAgreement([...readers(pages), () => serverStatus(server.url)], 10, SET_CHANGE_MS)
+      const all = await waitForAgreement([...statusReaders(pages), () => serverStatus(server.url)], 10, SET_CHANGE_MS)
       expect(new Set(all.map(each => each.networkId)).size).toBe(1)
       expect(new Set(all.map(each => each.agentId)).size).toBe(5)
     }))
 
-  it('connect every pair of tabs by WebRTC', () => report('direct links', () => everybodyDirect(pages)))
+  it('connect every pair of tabs by WebRTC', () => report('direct links', () => waitForDirectLinks(pages)))
 
   it('work on an insecure origin, where the Node screen lists the missing features', () =>
     report('insecure origin', async () => {
@@ -101,33 +101,33 @@ describe('four tabs and a server', () => {
       await expectMissing(pages[0]!, 'Secure origin')
       // Without the origin private file system, plots are stored in a database.
       await plots(pages[0]!, { kind: 'make', bytes: MIB })
-      await plotsWhen(pages[0]!, 'that are complete', ({ state }) => state === 'whole')
+      await waitForPlots(pages[0]!, 'that are complete', ({ state }) => state === 'whole')
     }))
 
-  it('all become validators (R9)', () => report('votes', () => everybodyVotes(pages, 5)))
+  it('all become validators (R9)', () => report('votes', () => waitForValidators(pages, 5)))
 
   it('continue without the relay and then without a tab, which returns as the same agent and catches up', () =>
     report('relay and tab killed', async () => {
       await server.kill()
-      await agreeAt(pages, 5)
+      await waitForMoreFinalBlocks(pages, 5)
       // This is the tab's first transaction. The code that builds it was prefetched while the
       // server was running.
-      const wish = await pages[2]!.evaluate(() =>
+      const submitted = await pages[2]!.evaluate(() =>
         (window.quorumble as unknown as { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> }).submit({
           kind: 'poll',
           question: 'Who is still here?',
           options: ['I am', 'me too']
         })
       )
-      expect(wish).toMatchObject({ ok: true })
-      await lookAway(pages[2]!)
+      expect(submitted).toMatchObject({ ok: true })
+      await hideTab(pages[2]!)
       // The server stops sending heartbeats and leaves the validator set. Three of the four tabs
       // are then a quorum.
-      await everybodyVotes(pages, 4)
+      await waitForValidators(pages, 4)
       const lost = await status(pages[3]!)
       await crashTab(pages[3]!)
-      const rest = pages.slice(0, 3)
-      await agreeAt(rest, 3)
+      const survivors = pages.slice(0, 3)
+      await waitForMoreFinalBlocks(survivors, 3)
       // Restart the server so that the page can load and the tab can reconnect. The server adopts
       // the chain that the tabs built without it.
       server = await startServer({ port: server.port, dataDir: server.dataDir })
@@ -142,12 +142,12 @@ describe('four tabs and a server', () => {
       )
       console.log(`the crashed tab caught up (height ${tip.back.finalHeight}) after ${Date.now() - opened} ms`)
       expect(tip.back.agentId).toBe(lost.agentId)
-      await agreeAt(pages, 2)
+      await waitForMoreFinalBlocks(pages, 2)
     }))
 
   it('finalise blocks only on the authority’s side of a partition, build tentative blocks on the other, and keep all final blocks after it heals', () =>
     report('split', async () => {
-      await everybodyDirect(pages)
+      await waitForDirectLinks(pages)
       await waitFor(
         'all four tabs to be validators',
         () => Promise.all(pages.map(page => status(page))),
@@ -155,12 +155,12 @@ describe('four tabs and a server', () => {
         SET_CHANGE_MS
       )
       const ids = await Promise.all(pages.map(async page => (await status(page)).peerId))
-      const lighthouse = (await serverStatus(server.url)).peerId
-      const cut = (i: number): string[] => (i < 2 ? [ids[2]!, ids[3]!, lighthouse] : [ids[0]!, ids[1]!])
-      await Promise.all(pages.map((page, i) => page.evaluate(peers => window.quorumble!.cut(peers), cut(i))))
-      const [without, within] = [pages.slice(0, 2), pages.slice(2)]
-      const stopped = await Promise.all(
-        without.map((page, i) =>
+      const serverPeerId = (await serverStatus(server.url)).peerId
+      const peersToCut = (i: number): string[] => (i < 2 ? [ids[2]!, ids[3]!, serverPeerId] : [ids[0]!, ids[1]!])
+      await Promise.all(pages.map((page, i) => page.evaluate(peers => window.quorumble!.cut(peers), peersToCut(i))))
+      const [withoutAuthority, withAuthority] = [pages.slice(0, 2), pages.slice(2)]
+      const stalled = await Promise.all(
+        withoutAuthority.map((page, i) =>
           waitForStatus(
             page,
             `tab ${i} to build a tentative chain without a quorum`,
@@ -169,24 +169,24 @@ describe('four tabs and a server', () => {
           )
         )
       )
-      await agreeAt(within, 5)
+      await waitForMoreFinalBlocks(withAuthority, 5)
       const later = await Promise.all(
-        without.map((page, i) => waitForStatus(page, `tab ${i} to extend its tentative chain`, each => each.height > stopped[i]!.height, TENTATIVE_MS))
+        withoutAuthority.map((page, i) => waitForStatus(page, `tab ${i} to extend its tentative chain`, each => each.height > stalled[i]!.height, TENTATIVE_MS))
       )
-      later.forEach((each, i) => expect(each.finalHeight).toBe(stopped[i]!.finalHeight))
-      const split = [...stopped, ...(await Promise.all(within.map(page => status(page))))]
-      const held = await Promise.all(split.map((each, i) => hashAt(pages[i]!, each.finalHeight)))
+      later.forEach((each, i) => expect(each.finalHeight).toBe(stalled[i]!.finalHeight))
+      const split = [...stalled, ...(await Promise.all(withAuthority.map(page => status(page))))]
+      const finalHashes = await Promise.all(split.map((each, i) => hashAt(pages[i]!, each.finalHeight)))
       await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.cut([]))))
-      await agreeAt(pages, 5)
-      for (const page of pages) for (const [i, each] of split.entries()) expect(await hashAt(page, each.finalHeight)).toBe(held[i])
+      await waitForMoreFinalBlocks(pages, 5)
+      for (const page of pages) for (const [i, each] of split.entries()) expect(await hashAt(page, each.finalHeight)).toBe(finalHashes[i])
       // The tabs tracked the outcomes of their proposals throughout, and the server kept updating
       // its metrics.
       const claims = await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.mining())))
       const outcomes = claims.flatMap(each => each!.recent_claims.map(([, { status: outcome }]) => outcome))
       expect(outcomes).toContain('accepted')
       expect(outcomes).toContain('lost')
-      const figures = await (await fetch(`${server.url}/metrics`)).text()
-      expect(Number(/^quorumble_final_height (\d+)$/m.exec(figures)?.[1])).toBeGreaterThan(split[0]!.finalHeight)
+      const metrics = await (await fetch(`${server.url}/metrics`)).text()
+      expect(Number(/^quorumble_final_height (\d+)$/m.exec(metrics)?.[1])).toBeGreaterThan(split[0]!.finalHeight)
     }))
 
   it('treat a second tab of the same browser as a new agent', () =>
@@ -219,9 +219,9 @@ describe('a room without direct links', () => {
         () => server.output(),
         async () => {
           pages.push(...(await Promise.all(contexts.map(context => joinTab(context, `${server.url}/?transports=relay`, 'unseen')))))
-          await everybodyVotes(pages, 4)
+          await waitForValidators(pages, 4)
           const { finalHeight } = await serverStatus(server.url)
-          await waitForAgreement([...readers(pages), () => serverStatus(server.url)], finalHeight + 4, SET_CHANGE_MS)
+          await waitForAgreement([...statusReaders(pages), () => serverStatus(server.url)], finalHeight + 4, SET_CHANGE_MS)
           for (const page of pages) expect((await status(page)).peers.every(peer => peer.transport === 'websocket' || peer.transport === 'relayed')).toBe(true)
           await expectMissing(pages[0]!, 'WebRTC')
         }

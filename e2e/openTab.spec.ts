@@ -9,7 +9,7 @@ import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { freezeWorkers } from './support/interference'
 import { join, status, waitForStatus } from './support/node'
-import { FORGET } from './support/oldBrowser'
+import { REMOVE_NEWER_APIS } from './support/oldBrowser'
 import { openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startStaticServer } from './support/staticServer'
@@ -53,7 +53,7 @@ async function visit(hash: string, url = host.url, prepare?: (context: BrowserCo
 /** Long enough for several blocks of the simulation. */
 const BLOCKS_MS = 60_000
 
-const reload = (page: Page) => page.getByRole('button', { name: 'Reload the page' })
+const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload the page' })
 
 describe('a tab that has not joined and has not loaded all of its code', () => {
   it('reports that a newer version of the page exists, and keeps its drafts across the reload', () =>
@@ -63,13 +63,13 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       const draft = page.locator('.cm-content').first()
       await draft.fill('name = "Kept"')
       await page.evaluate(() => document.fonts.ready)
-      host.renew()
+      host.deployNewBuild()
       await showScreen(page, '#/chain')
       await page.getByRole('heading', { name: 'There is a newer version of this page' }).waitFor()
       expect(await audit(page, 'another build')).toEqual([])
       await showScreen(page, '#/')
       await page.getByRole('button', { name: 'Take part' }).click()
-      await reload(page).click()
+      await reloadButton(page).click()
       await page.getByRole('button', { name: 'Take part' }).waitFor()
       await showScreen(page, '#/agent')
       await page.getByText('TOML', { exact: true }).click()
@@ -87,7 +87,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       await showScreen(page, '#/learn')
       await page.getByText('The server is not responding. The parts that have already loaded').waitFor()
       await page.context().setOffline(false)
-      await reload(page).click()
+      await reloadButton(page).click()
       await page.getByRole('heading', { level: 1 }).waitFor()
       expect(await page.getByRole('heading', { level: 1 }).innerText()).not.toBe('')
     }))
@@ -108,7 +108,7 @@ it('loads a screen’s styles and code even if the first request for each file f
     const styles = [...missed].filter(address => address.endsWith('.css'))
     expect(styles.length).toBeGreaterThan(0)
     expect(await page.evaluate(() => [...document.styleSheets].map(({ href }) => href))).toEqual(expect.arrayContaining(styles))
-    expect(await reload(page).count()).toBe(0)
+    expect(await reloadButton(page).count()).toBe(0)
   }))
 
 it('suggests a remedy when the page’s script fails to run', () =>
@@ -121,16 +121,16 @@ it('suggests a remedy when the page’s script fails to run', () =>
 
 it('restarts a worker whose script never arrives', () =>
   report('a file that never arrives', async () => {
-    let asked = 0
+    let requests = 0
     const page = await visit('', host.url, async context => {
       await context.clock.install()
-      await context.route(/\/sim\.worker-[^/]+\.js$/, route => (asked++ === 0 ? undefined : route.continue()))
+      await context.route(/\/sim\.worker-[^/]+\.js$/, route => (requests++ === 0 ? undefined : route.continue()))
     })
-    await waitFor('the request for the worker’s script', async () => asked, Boolean, BLOCKS_MS)
+    await waitFor('the request for the worker’s script', async () => requests, Boolean, BLOCKS_MS)
     expect(await page.locator('main').innerText()).toContain('is loading')
     await page.clock.runFor(20_000)
     await page.getByText('is final').first().waitFor({ timeout: BLOCKS_MS })
-    expect(asked).toBe(2)
+    expect(requests).toBe(2)
   }))
 
 describe('a page that the browser translates', () => {
@@ -191,19 +191,19 @@ describe('a page that the browser translates', () => {
 /** A Node.js option that puts the server's clock ten minutes ahead of the tabs' clocks. */
 const TEN_MINUTES_AHEAD = `--import=data:text/javascript,${encodeURIComponent('const { now } = Date; Date.now = () => now() + 600_000')}`
 /** Long enough for the dial to count down whole seconds. */
-const COUNTED_MS = 2000
+const BLOCK_INTERVAL_MS = 2000
 /**
  * How long the tab is suspended, like a phone in a pocket. Its peers ping it twice in this time.
  */
-const NAP_MS = 12_000
+const SUSPEND_MS = 12_000
 const LINKED_MS = 30_000
 
 describe('a tab in a room', () => {
   let server: RunningServer
   let oldHost: StaticServer
   beforeAll(async () => {
-    oldHost = await startStaticServer('/', FORGET)
-    server = await startServer({ intervalMs: COUNTED_MS, env: { NODE_OPTIONS: TEN_MINUTES_AHEAD } })
+    oldHost = await startStaticServer('/', REMOVE_NEWER_APIS)
+    server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, env: { NODE_OPTIONS: TEN_MINUTES_AHEAD } })
   })
   afterAll(async () => {
     await oldHost?.stop()
@@ -211,7 +211,7 @@ describe('a tab in a room', () => {
   })
 
   const members: Page[] = []
-  const joined = async () => {
+  const joinMember = async () => {
     const page = await visit('', `${server.url}/`)
     members.push(page)
     return { page, ...(await join(page)) }
@@ -219,15 +219,15 @@ describe('a tab in a room', () => {
   /**
    * Joins through a room link, from a host that makes the browser behave like one from early 2023.
    */
-  const joinedOld = async () => {
+  const joinWithOldBrowser = async () => {
     const { networkId, relays } = (await (await fetch(`${server.url}/api/bootstrap`)).json()) as { networkId: string; relays: string[] }
-    const page = await visit(`#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`, oldHost.url, context => context.addInitScript({ content: FORGET }))
+    const page = await visit(`#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`, oldHost.url, context => context.addInitScript({ content: REMOVE_NEWER_APIS }))
     members.push(page)
     await page.getByRole('button', { name: /^Join as / }).click()
     return { page, ...(await waitForStatus(page, 'the tab to become a node', ({ agentId }) => agentId !== '', LINKED_MS)) }
   }
   /** Returns the age of each link in seconds, keyed by transport and peer ID. */
-  const linksOf = (page: Page) =>
+  const linkAges = (page: Page) =>
     page.evaluate(
       () =>
         new Promise<Record<string, number>>(resolve => {
@@ -243,10 +243,10 @@ describe('a tab in a room', () => {
     report('ten minutes behind', async () => {
       const watcher = await visit('', `${server.url}/`)
       await watcher.getByRole('button', { name: 'Just watch' }).click()
-      const { page, name } = await joined()
+      const { page, name } = await joinMember()
       await page.getByText('This computer’s clock is 10 minutes behind').waitFor()
-      const maker = async () => ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
-      await waitFor('a final block proposed by this tab', maker, found => found === name, BLOCKS_MS)
+      const finalProposer = async () => ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
+      await waitFor('a final block proposed by this tab', finalProposer, found => found === name, BLOCKS_MS)
       expect(await page.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
       // A tab that only watches receives final blocks but no votes.
       await watcher.getByText('This computer’s clock is 10 minutes behind').waitFor()
@@ -255,35 +255,35 @@ describe('a tab in a room', () => {
 
   it('connects directly from a browser of early 2023, and keeps its links while it is suspended', () =>
     report('old browser', async () => {
-      const [old, other] = [await joinedOld(), await joined()]
+      const [old, other] = [await joinWithOldBrowser(), await joinMember()]
       expect(await old.page.evaluate(() => 'withResolvers' in Promise)).toBe(false)
-      const linked = (from: typeof old, to: typeof old) =>
+      const waitForDirectLink = (from: typeof old, to: typeof old) =>
         waitFor(
           'a direct link',
-          () => linksOf(from.page),
+          () => linkAges(from.page),
           links => `webrtc ${to.peerId}` in links,
           LINKED_MS
         )
-      await Promise.all([linked(old, other), linked(other, old)])
+      await Promise.all([waitForDirectLink(old, other), waitForDirectLink(other, old)])
       // Relayed links are left out of the comparison, because they close once a direct link exists.
-      const before = await linksOf(old.page)
+      const before = await linkAges(old.page)
       const wake = await freezeWorkers(old.page)
-      await sleep(NAP_MS)
+      await sleep(SUSPEND_MS)
       await wake()
       const { height } = await status(other.page)
       await waitForStatus(old.page, 'the blocks that the tab missed while suspended', ({ finalHeight }) => finalHeight >= height, BLOCKS_MS)
-      const after = await linksOf(old.page)
-      const isNew = (link: string) => !((after[link] ?? 0) >= NAP_MS / 1000)
+      const after = await linkAges(old.page)
+      const isNew = (link: string) => !((after[link] ?? 0) >= SUSPEND_MS / 1000)
       expect(
         Object.keys(before).filter(link => !link.startsWith('relayed') && isNew(link)),
         `links that were re-established: ${JSON.stringify({ before, after })}`
       ).toEqual([])
-      expect((await linksOf(other.page))[`webrtc ${old.peerId}`]).toBeGreaterThanOrEqual(NAP_MS / 1000)
+      expect((await linkAges(other.page))[`webrtc ${old.peerId}`]).toBeGreaterThanOrEqual(SUSPEND_MS / 1000)
     }))
 
   it('keeps finalising blocks when most clocks disagree with the server’s', () =>
     report('most clocks are right', async () => {
-      while (members.length < 3) await joined()
+      while (members.length < 3) await joinMember()
       const { finalHeight } = await waitForStatus(members[0]!, 'all members to be validators', ({ quorum }) => quorum.validators > members.length, BLOCKS_MS)
       await waitForStatus(members[0]!, 'ten more final blocks', status => status.finalHeight >= finalHeight + 10, BLOCKS_MS)
     }))

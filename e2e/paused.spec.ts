@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest'
 import { Classroom, FINAL_MS, press } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
-import { look } from './support/page'
+import { showTab } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -21,7 +21,7 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
     await report('paused', async () => {
       const { teacher } = room
       const voters = [await room.enter('Anna'), await room.enter('Ben'), await room.enter('Mira')]
-      await room.states('voting', voters.length)
+      await room.waitForStates('voting', voters.length)
       const phone = await room.enter('Omar', { phone: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
       // Cut all three off together, so that no goodbye arrives and no recovery can happen in
@@ -30,8 +30,8 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
       await Promise.all(voters.map(voter => voter.evaluate(ids => window.quorumble!.cut(ids), peerIds)))
       await Promise.all(voters.map(voter => voter.context().close()))
 
-      await room.onWall('the pause', /The room is paused\. (?=.*Anna)(?=.*Ben)(?=.*Mira).* are missing/)
-      await look(phone)
+      await room.waitForProjector('the pause', /The room is paused\. (?=.*Anna)(?=.*Ben)(?=.*Mira).* are missing/)
+      await showTab(phone)
       await phone.getByText('The room is paused.').waitFor({ timeout: FINAL_MS })
       const { finalHeight } = await serverStatus(server.url)
 

@@ -3,17 +3,17 @@ import { expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, status, waitForStatus } from './support/node'
-import { MIB, plots, plotsWhen } from './support/plots'
+import { MIB, plots, waitForPlots } from './support/plots'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 
 /** Leaves enough time for proofs to arrive when four tabs share two cores. */
 const INTERVAL_MS = 1000
 /** The size of each tab's plot. */
-const SIZES = [1, 2, 4, 8]
+const PLOT_SIZES_MIB = [1, 2, 4, 8]
 const BLOCKS = 60
 /** Timeouts for the plots to be registered and mature, and for the blocks to become final. */
-const RIPE_MS = 60_000
+const MATURITY_MS = 60_000
 const CHAIN_MS = 120_000
 /**
  * The lower bound for the mean plot size of the blocks' proposers. The expected mean is 5.67 MiB if
@@ -21,12 +21,12 @@ const CHAIN_MS = 120_000
  * samples of 60 blocks, 1 in 10,000 fell below this bound with proportional wins, and 96 in 100 did
  * with equal wins.
  */
-const LEAST_MEAN = 4.36
+const MIN_MEAN_PLOT_MIB = 4.36
 
 it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to their space', async () => {
   const server = await startServer({ intervalMs: INTERVAL_MS, env: { QUORUMBLE_FAMILY: 'spacetime,maturity=4' } })
   const browser = await sharedBrowser()
-  const contexts = await Promise.all(SIZES.map(() => browser.newContext()))
+  const contexts = await Promise.all(PLOT_SIZES_MIB.map(() => browser.newContext()))
   const pages: Page[] = []
   try {
     await withReport(
@@ -37,13 +37,13 @@ it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to thei
         pages.push(...(await Promise.all(contexts.map(context => joinTab(context, server.url, 'unseen')))))
         const owners = new Map<string, number>()
         for (const [i, page] of pages.entries()) {
-          owners.set((await page.evaluate(() => window.quorumble!.mining()))!.my_node_id, SIZES[i]!)
-          await plots(page, { kind: 'make', bytes: SIZES[i]! * MIB })
+          owners.set((await page.evaluate(() => window.quorumble!.mining()))!.my_node_id, PLOT_SIZES_MIB[i]!)
+          await plots(page, { kind: 'make', bytes: PLOT_SIZES_MIB[i]! * MIB })
         }
-        const counted = await Promise.all(pages.map(page => plotsWhen(page, 'that count in the room', ({ countsFrom }) => countsFrom !== null, RIPE_MS)))
-        const from = Math.max(...counted.map(([plot]) => plot!.countsFrom!), (await status(pages[0]!)).finalHeight + 1)
+        const maturePlots = await Promise.all(pages.map(page => waitForPlots(page, 'that count in the room', ({ countsFrom }) => countsFrom !== null, MATURITY_MS)))
+        const from = Math.max(...maturePlots.map(([plot]) => plot!.countsFrom!), (await status(pages[0]!)).finalHeight + 1)
         await waitForStatus(pages[0]!, `${BLOCKS} more blocks`, ({ finalHeight }) => finalHeight >= from + BLOCKS, CHAIN_MS)
-        const makers = await pages[0]!.evaluate(
+        const proposers = await pages[0]!.evaluate(
           async ([first, count]) => {
             const found = await Promise.all(Array.from({ length: count! }, (_, i) => window.quorumble!.block(first! + i)))
             return found.map(block => (block.ok ? block.value.proposer : block.message))
@@ -52,10 +52,10 @@ it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to thei
         )
         // The server has only the default plot, which is a thousandth of the smallest one here, so
         // it counts as 0.
-        const sizes = makers.map(maker => owners.get(maker) ?? 0)
-        const made = (count: number): string => SIZES.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')
-        console.log(`wins per tab: ${made(20)} in the first 20 blocks, ${made(BLOCKS)} in all ${BLOCKS}`)
-        expect(sizes.reduce((sum, size) => sum + size, 0) / BLOCKS).toBeGreaterThan(LEAST_MEAN)
+        const sizes = proposers.map(proposer => owners.get(proposer) ?? 0)
+        const winsPerTab = (count: number): string => PLOT_SIZES_MIB.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')
+        console.log(`wins per tab: ${winsPerTab(20)} in the first 20 blocks, ${winsPerTab(BLOCKS)} in all ${BLOCKS}`)
+        expect(sizes.reduce((sum, size) => sum + size, 0) / BLOCKS).toBeGreaterThan(MIN_MEAN_PLOT_MIB)
         const won = (await Promise.all(pages.map(page => plots(page)))).map(([plot]) => plot!.wins)
         expect(
           won.reduce((sum, wins) => sum + wins, 0),

@@ -9,10 +9,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { launchOptions } from './support/chromium'
 import { hashAt, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
-import { plotsWhen } from './support/plots'
+import { waitForPlots } from './support/plots'
 import { withReport } from './support/report'
 import { startStaticServer, type StaticServer } from './support/staticServer'
-import { patience } from './support/wait'
+import { scaleTimeout } from './support/wait'
 
 /** Browser storage is tied to an origin, so the page must be served at its original address. */
 const ORIGINAL_HOST = '127.0.0.1:8320'
@@ -35,7 +35,7 @@ describe('browser data from release 9675733', () => {
     profile = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
     execFileSync('tar', ['-xzf', '-', '--no-same-owner'], { cwd: profile, input: await readFile(sample('browser/profile-static-8320.tar.gz')) })
     context = await chromium.launchPersistentContext(profile, await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${host.port}`]))
-    context.setDefaultTimeout(patience(START_MS))
+    context.setDefaultTimeout(scaleTimeout(START_MS))
     page = await openPage(context, `http://${ORIGINAL_HOST}/`)
   })
   afterAll(async () => {
@@ -44,7 +44,7 @@ describe('browser data from release 9675733', () => {
     if (profile) await rm(profile, { recursive: true, force: true, maxRetries: 5 })
   })
 
-  const reported = (name: string, body: () => Promise<void>) =>
+  const report = (name: string, body: () => Promise<void>) =>
     withReport(
       name,
       () => [page],
@@ -53,16 +53,16 @@ describe('browser data from release 9675733', () => {
     )
 
   it('restores the agent with its key, chain and plot', () =>
-    reported('released-agent', async () => {
+    report('released-agent', async () => {
       const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 25, START_MS)
       expect(status).toMatchObject({ name: 'Comet-13', agentId: '0322a15ace0748b6f4772043341abf7feb1f7d82', family: 'spacetime' })
       expect(await hashAt(page, 25)).toBe('4e3ce36c19eaa7052ecce8be1987fa7eff6ee7f364cd19bf031a1cd42dd414a7')
-      expect(await plotsWhen(page, 'the stored plot', plot => plot.state === 'whole')).toMatchObject([{ bytes: 1081344, mended: 0, trouble: null }])
+      expect(await waitForPlots(page, 'the stored plot', plot => plot.state === 'whole')).toMatchObject([{ bytes: 1081344, mended: 0, trouble: null }])
       await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
     }))
 
   it('still marks the solved level and the finished lesson', () =>
-    reported('released-progress', async () => {
+    report('released-progress', async () => {
       await showScreen(page, '#/lab/levels')
       await page.getByText(/^You have solved 1 of \d+ levels/).waitFor()
       await showScreen(page, '#/lab/lessons')
@@ -71,7 +71,7 @@ describe('browser data from release 9675733', () => {
     }))
 
   it('opens the saved class', () =>
-    reported('released-class', async () => {
+    report('released-class', async () => {
       await showScreen(page, '#/class/past')
       await page.getByLabel('Open a saved class').setInputFiles(sample('class/quorumble-class.json'))
       await page.getByText('Replay: the class as it was').waitFor()

@@ -18,7 +18,7 @@ import { waitFor } from './support/wait'
  * The number of new final blocks to wait for. A tab that is closed may not have stored its latest
  * blocks, or those that it has just synced.
  */
-const KEPT = 3
+const MIN_FINAL_BLOCKS = 3
 const BLOCKS_MS = 30_000
 
 describe('a server that opens a new network', () => {
@@ -40,10 +40,10 @@ describe('a server that opens a new network', () => {
     () => (page === undefined || page.isClosed() ? [] : [page]),
     () => server.output()
   )
-  const room = () => serverStatus(server.url)
+  const roomStatus = () => serverStatus(server.url)
 
   /** Restarts the server at the same address with a new network, archiving the old data. */
-  async function renew(): Promise<void> {
+  async function restartWithNewNetwork(): Promise<void> {
     const { port, dataDir } = server
     await server.kill('SIGTERM')
     server = await startServer({ port, dataDir, intervalMs: 500, env: { QUORUMBLE_NEW_NETWORK: '1' } })
@@ -53,7 +53,7 @@ describe('a server that opens a new network', () => {
    * Saves the key and chain through the page.
    * @returns the size of the downloaded file in bytes
    */
-  async function saved(): Promise<number> {
+  async function saveNodeFile(): Promise<number> {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save my key and chain' }).click()])
     expect(download.suggestedFilename()).toMatch(/^quorumble-.+[.]node$/)
     await page.getByText('Keep this file private, because anyone who has it can act as your agent').first().waitFor()
@@ -66,32 +66,32 @@ describe('a server that opens a new network', () => {
     report('new network', async () => {
       page = await openPage(context, server.url)
       const first = await join(page)
-      await waitForStatus(page, 'a few final blocks', ({ finalHeight }) => finalHeight > KEPT, BLOCKS_MS)
+      await waitForStatus(page, 'a few final blocks', ({ finalHeight }) => finalHeight > MIN_FINAL_BLOCKS, BLOCKS_MS)
       // Restart while the page has not yet loaded all of its code.
-      await renew()
+      await restartWithNewNetwork()
       await page.getByRole('heading', { name: 'The server has opened a new room' }).waitFor()
       expect(await audit(page, 'a new room')).toEqual([])
-      expect(await saved()).toBeGreaterThan(1000)
+      expect(await saveNodeFile()).toBeGreaterThan(1000)
       await page.getByRole('button', { name: 'Join the new room' }).click()
-      const second = await room()
+      const second = await roomStatus()
       expect(second.networkId).not.toBe(first.networkId)
-      await waitForStatus(page, 'the new room', each => each.networkId === second.networkId && each.finalHeight > second.finalHeight + KEPT, BLOCKS_MS)
+      await waitForStatus(page, 'the new room', each => each.networkId === second.networkId && each.finalHeight > second.finalHeight + MIN_FINAL_BLOCKS, BLOCKS_MS)
       // A busy disk can take seconds to store the first blocks, and closing the tab before then
       // would lose them.
-      const onDisk = () =>
+      const storedBytes = () =>
         page.evaluate(async () => {
           const file = await window.quorumble!.exportNode()
           return file.ok ? file.value.length : 0
         })
-      await waitFor('the new room’s blocks to be stored', onDisk, bytes => bytes > 1000, BLOCKS_MS)
+      await waitFor('the new room’s blocks to be stored', storedBytes, bytes => bytes > 1000, BLOCKS_MS)
 
       await page.close()
-      await renew()
+      await restartWithNewNetwork()
       page = await openPage(context, server.url)
       await page.getByRole('heading', { name: 'A new room since your last visit' }).waitFor()
-      expect(await saved()).toBeGreaterThan(1000)
+      expect(await saveNodeFile()).toBeGreaterThan(1000)
       await page.getByRole('button', { name: 'OK', exact: true }).click()
       await page.getByRole('heading', { name: 'A new room since your last visit' }).waitFor({ state: 'detached' })
-      expect((await status(page)).networkId).toBe((await room()).networkId)
+      expect((await status(page)).networkId).toBe((await roomStatus()).networkId)
     }))
 })

@@ -7,7 +7,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { hashAt, join, joinTab, status, waitForAgreement, waitForStatus } from './support/node'
-import { look, lookAway, openPage, showScreen } from './support/page'
+import { showTab, hideTab, openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import type { NodeStatus } from './support/node'
 import { startServer } from './support/server'
@@ -75,14 +75,14 @@ describe('a room and its authority', () => {
     () => host.missed.join('\n')
   )
   const roomOf = async (page: Page) => (await status(page)) as RoomStatus
-  const until = (page: Page, what: string, fits: (each: RoomStatus) => boolean, ms: number) =>
-    waitForStatus(page, what, each => fits(each as RoomStatus), ms) as Promise<RoomStatus>
+  const waitForRoom = (page: Page, what: string, predicate: (each: RoomStatus) => boolean, ms: number) =>
+    waitForStatus(page, what, each => predicate(each as RoomStatus), ms) as Promise<RoomStatus>
 
   /**
    * Returns this tab's blocks at heights `first - 1` and `first`, on either side of an epoch
    * boundary.
    */
-  const chainAround = (page: Page, first: number) =>
+  const blocksAround = (page: Page, first: number) =>
     page.evaluate(async height => {
       const found = await Promise.all([height - 1, height].map(each => window.quorumble!.block(each)))
       return found.map(each => {
@@ -96,7 +96,7 @@ describe('a room and its authority', () => {
       const page = await openPage(context, host.url)
       pages.push(page)
       await join(page)
-      const before = await until(page, 'the first final block', each => each.finalHeight > 0, JOIN_MS)
+      const before = await waitForRoom(page, 'the first final block', each => each.finalHeight > 0, JOIN_MS)
       expect(before.family).toBe('midnight')
       expect(before.room.authority).toMatchObject({ name: before.name, mine: true })
       pages.push(...(await Promise.all(Array.from({ length: TABS - 1 }, () => joinTab(context, host.url, 'unseen')))))
@@ -126,20 +126,20 @@ describe('a room and its authority', () => {
       await dialog.getByRole('button', { name: 'Close' }).last().click()
       expect(await card.innerText()).toContain(`The room switches to Chaos at block #${room.scheduled!.fromHeight},`)
 
-      const after = await until(page, 'the new family', each => each.family === 'chaos', CHANGE_MS)
+      const after = await waitForRoom(page, 'the new family', each => each.family === 'chaos', CHANGE_MS)
       expect(after.networkId).toBe(before.networkId)
-      const further = await until(page, 'final blocks of the new family', each => each.finalHeight > room.scheduled!.fromHeight + 2, CHANGE_MS)
+      const further = await waitForRoom(page, 'final blocks of the new family', each => each.finalHeight > room.scheduled!.fromHeight + 2, CHANGE_MS)
       for (const other of pages)
-        await until(other, 'the same family in every tab', each => each.family === 'chaos' && each.finalHeight >= further.finalHeight, SOON_MS)
+        await waitForRoom(other, 'the same family in every tab', each => each.family === 'chaos' && each.finalHeight >= further.finalHeight, SOON_MS)
       const all = await Promise.all(pages.map(roomOf))
       expect(new Set(all.map(each => each.agentId)).size, 'each tab must be a different agent').toBe(TABS)
       for (const { peers } of all) expect(peers.map(({ transport }) => transport)).toEqual(Array(TABS - 1).fill('tab'))
       // Every tab switches at the same block, which is the first of an epoch.
       const { fromHeight } = room.scheduled!
       expect((fromHeight - 1) % EPOCH_BLOCKS).toBe(0)
-      const places = await Promise.all(pages.map(each => chainAround(each, fromHeight)))
-      expect(places[0]!.map(({ family }) => family)).toEqual(['midnight', 'chaos'])
-      for (const place of places) expect(place).toEqual(places[0])
+      const boundaries = await Promise.all(pages.map(each => blocksAround(each, fromHeight)))
+      expect(boundaries[0]!.map(({ family }) => family)).toEqual(['midnight', 'chaos'])
+      for (const boundary of boundaries) expect(boundary).toEqual(boundaries[0])
       await waitFor(
         'the new family on the room card',
         () => card.innerText(),
@@ -149,7 +149,7 @@ describe('a room and its authority', () => {
     }))
 
   /** Counts the distinct proposers of the latest `2 * TABS` final blocks. */
-  const makers = async (finalHeight: number): Promise<number> => {
+  const countProposers = async (finalHeight: number): Promise<number> => {
     const found = await founder().evaluate(([last, count]) => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble!.block(last - i))), [
       finalHeight,
       2 * TABS
@@ -161,12 +161,12 @@ describe('a room and its authority', () => {
    * Waits until every tab votes and proposes. A tab that rejoins stays silent up to the height that
    * it voted for on its old chain, and then proposes in its turn again.
    */
-  const everybodyVotes = () =>
+  const waitForAllValidators = () =>
     waitFor(
       'every tab to be a validator and to propose a final block',
       async () => {
         const { finalHeight, quorum, reasonCode } = await status(founder())
-        return { finalHeight, quorum, reasonCode, makers: await makers(finalHeight) }
+        return { finalHeight, quorum, reasonCode, makers: await countProposers(finalHeight) }
       },
       each => each.quorum.validators === TABS && each.quorum.present === TABS && each.reasonCode !== 'no-quorum' && each.makers === TABS,
       CHANGE_MS
@@ -174,11 +174,11 @@ describe('a room and its authority', () => {
 
   it('restarts without the unreachable validators once the authority confirms, and lets them rejoin with one tap', () =>
     report('re-anchor', async () => {
-      await everybodyVotes()
+      await waitForAllValidators()
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)
       const { peers } = await roomOf(founder())
       await cut(peers.map(({ peerId }) => peerId))
-      const { finalHeight } = await until(founder(), 'the loss of the quorum', each => each.reasonCode === 'no-quorum', STALL_MS)
+      const { finalHeight } = await waitForRoom(founder(), 'the loss of the quorum', each => each.reasonCode === 'no-quorum', STALL_MS)
 
       const card = founder().getByRole('region', { name: 'This room' })
       await card.getByRole('button', { name: 'Force a restart…' }).click()
@@ -190,19 +190,19 @@ describe('a room and its authority', () => {
       await card.getByRole('button', { name: 'Force a restart…' }).click()
       await dialog.getByRole('button', { name: 'Force the restart' }).click()
       await dialog.getByText('Done. The room continues with those present.').waitFor()
-      await until(founder(), 'blocks finalised by the authority alone', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1, STALL_MS)
+      await waitForRoom(founder(), 'blocks finalised by the authority alone', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1, STALL_MS)
 
       await cut([])
       const others = pages.slice(1)
       await Promise.all(
         others.map(async each => {
-          await look(each)
+          await showTab(each)
           await each.getByRole('heading', { name: 'The room has continued without you' }).waitFor()
           await each.getByRole('button', { name: 'Join the room again' }).click()
-          await lookAway(each)
+          await hideTab(each)
         })
       )
-      const { finalHeight: joined } = await everybodyVotes()
+      const { finalHeight: joined } = await waitForAllValidators()
       const all = await waitForAgreement(
         pages.map(each => () => status(each)),
         joined,
@@ -213,16 +213,16 @@ describe('a room and its authority', () => {
 
   it('passes the authority to the next tab that opens after the founder and all other tabs have closed', () =>
     report('succession', async () => {
-      await everybodyVotes()
+      await waitForAllValidators()
       const { agentId, name } = await roomOf(founder())
       const [first, second, third, last] = pages.splice(1) as [Page, Page, Page, Page]
       await founder().close()
       pages.splice(0, 1, first, second, third, last)
       const { finalHeight } = await status(last)
-      await until(last, 'final blocks without the founder', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === TABS - 1, STALL_MS)
+      await waitForRoom(last, 'final blocks without the founder', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === TABS - 1, STALL_MS)
       await Promise.all([first.close(), second.close()])
       pages.splice(0, 2)
-      await look(last)
+      await showTab(last)
       await last
         .getByText(/No blocks are becoming final|No block has become final/)
         .getByRole('button', { name: 'Why?' })
@@ -237,7 +237,7 @@ describe('a room and its authority', () => {
       // the room.
       await next.getByRole('button', { name: 'Force a restart…' }).click({ timeout: STALL_MS })
       await next.getByRole('button', { name: 'Force the restart' }).click()
-      const after = await until(next, 'new final blocks', each => each.finalHeight > before.finalHeight + 2, STALL_MS)
+      const after = await waitForRoom(next, 'new final blocks', each => each.finalHeight > before.finalHeight + 2, STALL_MS)
       expect(after).toMatchObject({ agentId, networkId: before.networkId })
       expect(await hashAt(next, before.finalHeight)).toBe(before.finalHash)
     }))

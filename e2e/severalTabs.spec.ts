@@ -36,10 +36,10 @@ describe('tabs of one browser', () => {
       pages.push(idle, busy)
       await idle.locator('.studio').waitFor()
       await busy.getByLabel('Text', { exact: true }).first().check({ force: true })
-      const words = 'half an hour of work'
-      await busy.locator('.side textarea').fill(words)
-      const isKept = () => idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), words)
-      await waitFor('the draft to be stored', isKept, Boolean, SOON_MS)
+      const draftText = 'half an hour of work'
+      await busy.locator('.side textarea').fill(draftText)
+      const isStored = () => idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), draftText)
+      await waitFor('the draft to be stored', isStored, Boolean, SOON_MS)
       await busy.close()
       // Leaving the studio saves only that tab's changes, and this tab has none.
       await showScreen(idle, '#/chain')
@@ -47,6 +47,6 @@ describe('tabs of one browser', () => {
       const next = await openPage(context, `${url}#/memes`)
       pages.push(next)
       await next.locator('.studio').waitFor()
-      expect(await isKept()).toBe(true)
+      expect(await isStored()).toBe(true)
     }))
 })

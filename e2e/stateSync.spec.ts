@@ -10,9 +10,9 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
-import { chunksOnDisk } from './support/disk'
+import { countStoredChunks } from './support/disk'
 import { longChain } from './support/longChain'
-import type { MadeChain } from '../scripts/makeChain'
+import type { GeneratedChain } from '../scripts/makeChain'
 import { logOf, serverStatus, status } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
@@ -33,7 +33,7 @@ const SYNC_MS = 90_000
 type Syncing = NodeStatus & { syncing: { phase: string; done: number; total: number; bytes: number; etaMs: number | null } | null }
 
 describe('state sync from four peers', () => {
-  let chain: MadeChain
+  let chain: GeneratedChain
   const servers: RunningServer[] = []
   const folders: string[] = []
   const pages: Page[] = []
@@ -71,25 +71,25 @@ describe('state sync from four peers', () => {
         const page = await openPage(context, `${first!.url}/#/room/${chain.networkId}?${query}`)
         pages.push(page)
         await page.locator('.room .button.primary').click()
-        const half = await waitFor(
+        const partial = await waitFor(
           'part of the state',
           () => syncing(page),
           each => each.syncing !== null && each.syncing.done > 0 && each.syncing.done < each.syncing.total && each.syncing.etaMs !== null,
           START_MS
         )
         await page.getByText(/Downloading the state at block #\d+ from \d+ peers?: \d+ of \d+ parts verified .* left/).waitFor()
-        const liar = new RegExp(`invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('lies')]}: chunk`)
-        const silent = new RegExp(`Peer ${names[FAULTS.indexOf('stalls')]} did not respond in time\\. Requesting its part of the snapshot from other peers`)
+        const byzantineLog = new RegExp(`invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('lies')]}: chunk`)
+        const timeoutLog = new RegExp(`Peer ${names[FAULTS.indexOf('stalls')]} did not respond in time\\. Requesting its part of the snapshot from other peers`)
         await waitFor(
           'log entries about the Byzantine peer and the silent peer',
           () => logOf(page),
-          log => liar.test(log) && silent.test(log),
+          log => byzantineLog.test(log) && timeoutLog.test(log),
           SYNC_MS
         )
-        const kept = await waitFor(
+        const storedChunks = await waitFor(
           'the downloaded chunks to be stored',
-          () => chunksOnDisk(page, chain.networkId, 0),
-          count => count >= half.syncing!.done,
+          () => countStoredChunks(page, chain.networkId, 0),
+          count => count >= partial.syncing!.done,
           START_MS
         )
         await page.reload()
@@ -100,14 +100,14 @@ describe('state sync from four peers', () => {
           each => each.finalHeight === chain.height && each.syncing === null,
           SYNC_MS
         )
-        const there = await serverStatus(first!.url)
-        expect(done).toMatchObject({ finalHash: chain.hash, stateRoot: there.stateRoot })
-        const [sentence, before] = /Loaded the snapshot at #\d+ and verified every part against its certificate: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
+        const serverState = await serverStatus(first!.url)
+        expect(done).toMatchObject({ finalHash: chain.hash, stateRoot: serverState.stateRoot })
+        const [logLine, reusedChunks] = /Loaded the snapshot at #\d+ and verified every part against its certificate: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
           await logOf(page)
         )!
-        console.log(sentence)
+        console.log(logLine)
         // The chunks from the first attempt were not downloaded again.
-        expect(Number(before)).toBeGreaterThanOrEqual(kept)
+        expect(Number(reusedChunks)).toBeGreaterThanOrEqual(storedChunks)
         await context.close()
       }
     ))

@@ -5,7 +5,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
-import { Classroom, FINAL_MS, press, reach, VOTES_MS } from './support/classroom'
+import { Classroom, FINAL_MS, press, tabTo, VOTES_MS } from './support/classroom'
 import { serverStatus, status } from './support/node'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -29,7 +29,7 @@ describe('a teacher', () => {
     server = first = await startServer()
     room = await Classroom.open(server)
     for (const name of NAMES) await room.enter(name)
-    await room.states('voting', NAMES.length)
+    await room.waitForStates('voting', NAMES.length)
   })
   afterAll(async () => {
     await room?.close()
@@ -41,21 +41,21 @@ describe('a teacher', () => {
     () => room?.pages ?? [],
     () => server.output()
   )
-  const tick = async (page: Page, name: string) => {
-    await reach(page, page.getByRole('checkbox', { name }))
+  const toggleCheckbox = async (page: Page, name: string) => {
+    await tabTo(page, page.getByRole('checkbox', { name }))
     await page.keyboard.press('Space')
   }
-  const begin = async (teacher: Page, name: RegExp, who?: string) => {
+  const startExperiment = async (teacher: Page, name: RegExp, student?: string) => {
     await press(teacher, name)
-    if (who !== undefined) await tick(teacher, who)
+    if (student !== undefined) await toggleCheckbox(teacher, student)
     await press(teacher, 'Run it now')
   }
-  const end = async (teacher: Page) => {
+  const endExperiment = async (teacher: Page) => {
     await press(teacher, 'Back to normal')
     await press(teacher, 'Done')
   }
   /** Moves a student to the other half with the mouse, and back with the keyboard. */
-  const dragAndPress = async (teacher: Page) => {
+  const moveStudentAndBack = async (teacher: Page) => {
     await teacher.setViewportSize({ width: 1280, height: 800 })
     const [left, right] = ['Left half', 'Right half'].map(name => teacher.getByRole('region', { name })) as [Locator, Locator]
     const chip = left.getByRole('button').first()
@@ -67,14 +67,14 @@ describe('a teacher', () => {
     await teacher.mouse.move(to.x + to.width / 2, to.y + 30, { steps: 4 })
     await teacher.mouse.up()
     const moved = right.getByRole('button', { name: `Move ${name} to the left half` })
-    await reach(teacher, moved)
+    await tabTo(teacher, moved)
     await teacher.keyboard.press('Enter')
     const back = left.getByRole('button', { name: `Move ${name} to the right half` })
     await back.waitFor()
     expect(await back.evaluate(element => element === document.activeElement), 'focus must follow the moved student').toBe(true)
   }
   /** Waits for the server to finalise two more blocks. */
-  const goesOn = async () => {
+  const expectProgress = async () => {
     const { finalHeight } = await serverStatus(server.url)
     const later = () => serverStatus(server.url)
     await waitFor('two more final blocks', later, each => each.finalHeight > finalHeight + 1, FINAL_MS)
@@ -82,70 +82,70 @@ describe('a teacher', () => {
 
   it('pauses the class, slows one node, disconnects a third, moderates memes and students, and changes the rules', () =>
     report('teaching', async () => {
-      const { students, teacher, wall } = room!
+      const { students, teacher, projector } = room!
       const [anna, ben, mira] = students as [Page, Page, Page]
 
-      await begin(teacher, /^Pause all/)
-      await room!.at(anna, () => anna.getByRole('heading', { name: 'Paused.', exact: true }).waitFor())
-      await room!.onWall('the pause', 'Paused.')
+      await startExperiment(teacher, /^Pause all/)
+      await room!.asStudent(anna, () => anna.getByRole('heading', { name: 'Paused.', exact: true }).waitFor())
+      await room!.waitForProjector('the pause', 'Paused.')
       const { height } = await status(anna)
       await anna.waitForTimeout(PAUSE_MS)
       expect((await status(anna)).height, 'the height must not change during three block intervals').toBe(height)
-      await end(teacher)
-      await goesOn()
+      await endExperiment(teacher)
+      await expectProgress()
 
-      await begin(teacher, /^Slow one down/, 'Ben')
-      await room!.states('slow', 1)
-      await room!.at(ben, () => ben.getByRole('heading', { name: 'Your node is slow.' }).waitFor())
-      await end(teacher)
+      await startExperiment(teacher, /^Slow one down/, 'Ben')
+      await room!.waitForStates('slow', 1)
+      await room!.asStudent(ben, () => ben.getByRole('heading', { name: 'Your node is slow.' }).waitFor())
+      await endExperiment(teacher)
 
       // Losing two of five validators leaves no quorum.
-      await begin(teacher, /^Disconnect a third/)
-      await room!.states('cut off', 2)
-      expect(await audit(wall, 'projector, a third disconnected')).toEqual([])
-      await end(teacher)
-      await goesOn()
+      await startExperiment(teacher, /^Disconnect a third/)
+      await room!.waitForStates('cut off', 2)
+      expect(await audit(projector, 'projector, a third disconnected')).toEqual([])
+      await endExperiment(teacher)
+      await expectProgress()
 
-      await room!.at(anna, async () => {
+      await room!.asStudent(anna, async () => {
         await anna.evaluate(() => void (location.hash = '#/memes'))
         await press(anna, /^Finish line/)
         await press(anna, 'Publish')
         await anna.getByTestId('progress').getByRole('link').waitFor()
       })
-      await reach(teacher, teacher.locator('summary', { hasText: 'Memes' }))
+      await tabTo(teacher, teacher.locator('summary', { hasText: 'Memes' }))
       await teacher.keyboard.press('Enter')
       await press(teacher, 'Hide for all')
       await teacher.getByRole('button', { name: 'Show again' }).waitFor()
-      await room!.at(ben, async () => {
+      await room!.asStudent(ben, async () => {
         await ben.evaluate(() => void (location.hash = '#/memes/gallery'))
         await ben.getByText('1 hidden by the teacher').waitFor()
       })
-      await tick(teacher, 'No new memes')
-      await room!.at(ben, async () => {
+      await toggleCheckbox(teacher, 'No new memes')
+      await room!.asStudent(ben, async () => {
         await ben.evaluate(() => void (location.hash = '#/memes'))
         await ben.getByText('The teacher has turned off publishing for now.').waitFor()
       })
 
       await press(teacher, 'More about Mira')
       await press(teacher, 'Remove')
-      await room!.at(mira, () => mira.getByText('The teacher has removed your node from the class').waitFor())
+      await room!.asStudent(mira, () => mira.getByText('The teacher has removed your node from the class').waitFor())
       await waitFor(
         'Mira to disappear from the projector view',
-        () => wall.locator('.wall .name').allInnerTexts(),
+        () => projector.locator('.wall .name').allInnerTexts(),
         names => !names.includes('Mira'),
         FINAL_MS
       )
       expect(await audit(teacher, 'teacher, student removed')).toEqual([])
       await press(teacher, 'Bring back')
-      await room!.onWall('Mira to reappear', 'Mira')
+      await room!.waitForProjector('Mira to reappear', 'Mira')
 
       const rules = async () => (await (await fetch(`${server.url}/api/status`)).json()) as Room
       const before = await rules()
-      await reach(teacher, teacher.locator('summary', { hasText: 'Who proposes blocks?' }))
+      await tabTo(teacher, teacher.locator('summary', { hasText: 'Who proposes blocks?' }))
       await teacher.keyboard.press('Enter')
-      await reach(teacher, teacher.getByLabel('Rules'))
+      await tabTo(teacher, teacher.getByLabel('Rules'))
       await teacher.keyboard.press('ArrowDown')
-      await reach(teacher, teacher.getByLabel('A block every'))
+      await tabTo(teacher, teacher.getByLabel('A block every'))
       await teacher.keyboard.press('ArrowDown')
       await press(teacher, 'Change')
       await waitFor(
@@ -154,33 +154,33 @@ describe('a teacher', () => {
         now => now.family !== before.family && now.room.blockIntervalMs !== before.room.blockIntervalMs,
         VOTES_MS
       )
-      await goesOn()
+      await expectProgress()
     }))
 
   it('recovers from losing the server during one experiment, and the teacher’s device and a third of the class during another', () =>
     report('class-failures', async () => {
       const { address, students, teacher } = room!
-      await begin(teacher, /^Disconnect a third/)
-      await room!.states('cut off', 2)
+      await startExperiment(teacher, /^Disconnect a third/)
+      await room!.waitForStates('cut off', 2)
       await server.kill()
-      await room!.onWall('the projector view to report the outage', 'The server is not responding.')
+      await room!.waitForProjector('the projector view to report the outage', 'The server is not responding.')
       server = await startServer({ port: server.port, dataDir: server.dataDir })
-      await room!.onWall('the whole class to reappear', /4 students are here[^]*Anna[^]*Ben[^]*Mira[^]*Omar/)
-      await room!.states('cut off', 0)
-      await goesOn()
+      await room!.waitForProjector('the whole class to reappear', /4 students are here[^]*Anna[^]*Ben[^]*Mira[^]*Omar/)
+      await room!.waitForStates('cut off', 0)
+      await expectProgress()
 
       await press(teacher, /^Split the room/)
       expect(await audit(teacher, 'teacher, halves')).toEqual([])
-      await dragAndPress(teacher)
+      await moveStudentAndBack(teacher)
       await press(teacher, 'Run it now')
-      await room!.onWall('the split room', 'Left half')
+      await room!.waitForProjector('the split room', 'Left half')
       await teacher.context().close()
       for (const student of students.slice(2)) await student.context().close()
       // The teacher's address works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
-      await room!.onWall('a block finalised by the remaining nodes', 'final after', VOTES_MS)
+      await room!.waitForProjector('a block finalised by the remaining nodes', 'final after', VOTES_MS)
       await press(room!.teacher, 'Done')
-      await goesOn()
+      await expectProgress()
     }))
 })

@@ -11,17 +11,17 @@ import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
-const CLASS = 6
+const CLASS_SIZE = 6
 const EXPERIMENTS = ['Split the room', 'Disconnect one', 'Disconnect a third', 'Slow one down', 'Byzantine node', 'Pause all']
 
 describe('a class that loses a third of its students', () => {
   let server: RunningServer
   let room: Classroom | undefined
-  let comers = 0
+  let joinedCount = 0
 
-  const fill = async () => {
-    while (room!.students.length < CLASS) await room!.enter(`Number ${++comers}`)
-    await room!.states('voting', CLASS)
+  const fillClass = async () => {
+    while (room!.students.length < CLASS_SIZE) await room!.enter(`Number ${++joinedCount}`)
+    await room!.waitForStates('voting', CLASS_SIZE)
   }
 
   beforeAll(async () => {
@@ -39,12 +39,12 @@ describe('a class that loses a third of its students', () => {
 
   it.each(EXPERIMENTS)('keeps finalising blocks after the experiment “%s”', experiment =>
     report(`leaving-${experiment.toLowerCase().replaceAll(' ', '-')}`, async () => {
-      await fill()
+      await fillClass()
       const { students, teacher } = room!
       await press(teacher, new RegExp(`^${experiment}`))
       await press(teacher, 'Run it now')
-      const [closing, crashing] = students.splice(0, CLASS / 3)
-      if (experiment === 'Byzantine node') await room!.at(closing!, () => press(closing!, 'I volunteer'))
+      const [closing, crashing] = students.splice(0, CLASS_SIZE / 3)
+      if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
       await teacher.getByText(/seconds? left$/).waitFor()
       await closing!.context().close()
       await crashTab(crashing!)

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { crashTab, freezeWorkers, throttleWorkers } from './support/interference'
 import { joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
-import { look, lookAway, showScreen } from './support/page'
+import { showTab, hideTab, showScreen } from './support/page'
 import { withReport } from './support/report'
 import type { MiningStatus } from './support/node'
 import { startServer } from './support/server'
@@ -19,7 +19,7 @@ const TABS = 4
 const INTERVAL_MS = 1000
 const CHAIN_MS = 120_000
 /** How much of each second a throttled tab may run. */
-const THROTTLED_MS = 200
+const THROTTLED_RUN_MS = 200
 /** The number of blocks over which block intervals are averaged for comparison. */
 const WINDOW_BLOCKS = 8
 const SLOT_MS = 1200
@@ -28,15 +28,15 @@ const SLOT_MS = 1200
  * first. Apart from that the interval should not change, but the leader's jitter alone is a third
  * of it.
  */
-const SLOWER_AT_MOST = 1.5
+const MAX_SLOWDOWN = 1.5
 /**
  * One of five nodes gets a turn within this many blocks, except about once in ten thousand runs.
  */
-const MOST_TURNS_OF_OTHERS = 40
+const MAX_BLOCKS_UNTIL_TURN = 40
 /** The most tabs to kill while trying to hit a leader before it proposes. */
 const MAX_KILLS = 6
 
-interface Detail {
+interface BlockDetail {
   height: number
   parent: string
   proposer: string
@@ -51,15 +51,15 @@ describe('turns in a vision room', () => {
   const pages: Page[] = []
   let context: BrowserContext
   /** Blocks from a period when no tab was frozen or throttled. */
-  let healthy: Detail[]
+  let healthy: BlockDetail[]
 
   const mining = (page: Page): Promise<MiningStatus> =>
     page.evaluate(async () => {
-      const told = await window.quorumble!.mining()
-      if (told === null) throw new Error('the tab is not a node')
-      return told
+      const current = await window.quorumble!.mining()
+      if (current === null) throw new Error('the tab is not a node')
+      return current
     })
-  const block = (page: Page, height: number): Promise<Detail> =>
+  const block = (page: Page, height: number): Promise<BlockDetail> =>
     page.evaluate(async number => {
       const found = await window.quorumble!.block(number)
       if (!found.ok) throw new Error(found.message)
@@ -74,7 +74,7 @@ describe('turns in a vision room', () => {
   /**
    * Waits for `count` final blocks after the one in progress. Returns them, preceded by that block.
    */
-  async function nextBlocks(page: Page, count: number): Promise<Detail[]> {
+  async function nextBlocks(page: Page, count: number): Promise<BlockDetail[]> {
     const from = (await finalHeight(page)) + 1
     await waitForStatus(page, `${count} more final blocks`, each => each.finalHeight >= from + count, CHAIN_MS)
     return Promise.all(Array.from({ length: count + 1 }, (_, i) => block(page, from + i)))
@@ -84,7 +84,7 @@ describe('turns in a vision room', () => {
    * Returns the mean time between blocks according to their timestamps. `lostSlots` controls
    * whether to count the slot that each missed turn costs.
    */
-  function paceOf([before, ...blocks]: readonly Detail[], lostSlots: 'counted' | 'left out'): number {
+  function meanBlockIntervalMs([before, ...blocks]: readonly BlockDetail[], lostSlots: 'counted' | 'left out'): number {
     const lost = lostSlots === 'counted' ? 0 : blocks.reduce((sum, { rank }) => sum + rank * SLOT_MS, 0)
     return (blocks.at(-1)!.timestamp - before!.timestamp - lost) / blocks.length
   }
@@ -117,7 +117,7 @@ describe('turns in a vision room', () => {
     report('turns screen', async () => {
       const page = pages[0]!
       await showScreen(page, '#/miner')
-      await look(page)
+      await showTab(page)
       const heading = page.locator('section h2', { hasText: 'Next block' })
       await heading.waitFor()
       expect(await page.locator('section[aria-label="Can this node propose blocks?"] li').count()).toBe(5)
@@ -129,14 +129,14 @@ describe('turns in a vision room', () => {
         CHAIN_MS
       )
       // Tabs at the same height must compute the same proposer ranking.
-      const lines = await waitFor(
+      const rankings = await waitFor(
         'all tabs to be at the same height',
         () => Promise.all(pages.map(mining)),
         all => new Set(all.map(({ next_height }) => next_height)).size === 1,
         CHAIN_MS
       )
-      expect(new Set(lines.map(({ current_winner, backups }) => JSON.stringify([current_winner, backups]))).size).toBe(1)
-      await lookAway(page)
+      expect(new Set(rankings.map(({ current_winner, backups }) => JSON.stringify([current_winner, backups]))).size).toBe(1)
+      await hideTab(page)
     }))
 
   it('continues while a tab’s worker is frozen, and the tab then catches up without signing twice', () =>
@@ -153,9 +153,9 @@ describe('turns in a vision room', () => {
       await thaw()
       await asked
       await waitForStatus(frozen, 'the frozen tab to catch up', each => each.finalHeight >= top, CHAIN_MS)
-      const [before, during] = [paceOf(healthy, 'left out'), paceOf(blocks, 'left out')]
+      const [before, during] = [meanBlockIntervalMs(healthy, 'left out'), meanBlockIntervalMs(blocks, 'left out')]
       console.log(`mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes frozen`)
-      expect(during).toBeLessThanOrEqual(before * SLOWER_AT_MOST)
+      expect(during).toBeLessThanOrEqual(before * MAX_SLOWDOWN)
       await waitForAgreement(
         [watcher, frozen].map(page => () => status(page)),
         top + 2,
@@ -175,22 +175,22 @@ describe('turns in a vision room', () => {
     report('throttled tab', async () => {
       const [watcher, , throttled] = pages as [Page, Page, Page]
       const own = (await mining(throttled)).my_node_id
-      const release = await throttleWorkers(throttled, THROTTLED_MS)
+      const release = await throttleWorkers(throttled, THROTTLED_RUN_MS)
       const blocks = await nextBlocks(watcher, 2 * WINDOW_BLOCKS)
       // A tab gets about every fifth turn at random, but sometimes waits much longer.
-      for (let more = 0; more < MOST_TURNS_OF_OTHERS && !blocks.some(({ proposer }) => proposer === own); more++) blocks.push(...(await nextBlocks(watcher, 1)))
+      for (let more = 0; more < MAX_BLOCKS_UNTIL_TURN && !blocks.some(({ proposer }) => proposer === own); more++) blocks.push(...(await nextBlocks(watcher, 1)))
       const top = await finalHeight(watcher)
       await waitForStatus(throttled, 'the throttled tab to reach the final head', each => each.finalHeight >= top, CHAIN_MS)
       await release()
-      const [before, during] = [paceOf(healthy, 'counted'), paceOf(blocks, 'counted')]
+      const [before, during] = [meanBlockIntervalMs(healthy, 'counted'), meanBlockIntervalMs(blocks, 'counted')]
       const made = blocks.filter(({ proposer }) => proposer === own).length
-      const passed = blocks.flatMap(({ passedOver }) => passedOver)
-      const missed = passed.filter(key => key === own).length
+      const skipped = blocks.flatMap(({ passedOver }) => passedOver)
+      const missed = skipped.filter(key => key === own).length
       console.log(
-        `mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes running ${THROTTLED_MS} ms per second; ` +
-          `that node proposed ${made} of ${blocks.length} blocks and missed ${missed} turns, and the others missed ${passed.length - missed}`
+        `mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes running ${THROTTLED_RUN_MS} ms per second; ` +
+          `that node proposed ${made} of ${blocks.length} blocks and missed ${missed} turns, and the others missed ${skipped.length - missed}`
       )
-      expect(during).toBeLessThanOrEqual(before * SLOWER_AT_MOST)
+      expect(during).toBeLessThanOrEqual(before * MAX_SLOWDOWN)
       expect(made, 'the throttled tab must propose a block').toBeGreaterThan(0)
     }))
 
@@ -203,7 +203,7 @@ describe('turns in a vision room', () => {
         // Wait for a height that has just started, so that most of the interval is left to kill its
         // leader.
         let height = Infinity
-        const line = await waitFor(
+        const ranking = await waitFor(
           'a new height whose leader is another tab',
           () => mining(watcher),
           ({ current_winner, next_height }) => {
@@ -214,16 +214,16 @@ describe('turns in a vision room', () => {
           CHAIN_MS,
           INTERVAL_MS / 10
         )
-        const victim = keys.get(line.current_winner!)!
+        const victim = keys.get(ranking.current_winner!)!
         await crashTab(victim)
         pages.splice(pages.indexOf(victim), 1)
-        await waitForStatus(watcher, 'the killed leader’s height to become final', each => each.finalHeight >= line.next_height, CHAIN_MS)
-        const made = await block(watcher, line.next_height)
+        await waitForStatus(watcher, 'the killed leader’s height to become final', each => each.finalHeight >= ranking.next_height, CHAIN_MS)
+        const made = await block(watcher, ranking.next_height)
         // The leader may have proposed before it was killed, or the first backup may have been late
         // too. In that case, try again.
         if (made.rank === 1) {
-          seen = { height: line.next_height, dead: line.current_winner!, backup: line.backups[0]! }
-          expect(made.proposer).toBe(line.backups[0])
+          seen = { height: ranking.next_height, dead: ranking.current_winner!, backup: ranking.backups[0]! }
+          expect(made.proposer).toBe(ranking.backups[0])
         }
         pages.push(await join())
         await waitFor(
@@ -234,8 +234,8 @@ describe('turns in a vision room', () => {
         )
         // A killed node stays a validator until its heartbeats expire. With two of six dead, there
         // would be no quorum.
-        const isWhole = ({ validators, present }: { validators: number; present: number }) => validators === TABS + 1 && present === validators
-        if (seen === null) await waitForStatus(watcher, 'a validator set without the killed node', ({ quorum }) => isWhole(quorum), CHAIN_MS)
+        const areAllPresent = ({ validators, present }: { validators: number; present: number }) => validators === TABS + 1 && present === validators
+        if (seen === null) await waitForStatus(watcher, 'a validator set without the killed node', ({ quorum }) => areAllPresent(quorum), CHAIN_MS)
       }
       expect(seen, 'the first backup must replace one of the killed leaders').not.toBeNull()
       await waitForAgreement([...pages.map(page => () => status(page)), () => serverStatus(server.url)], seen!.height + 3, CHAIN_MS)

@@ -7,12 +7,12 @@ import { LongestFirst } from './support/longestFirst.mjs'
  * Every wait in a spec has its own timeout and description. This timeout only catches a hang that
  * has neither.
  */
-const LAST_RESORT_MS = 1_200_000
+const BACKSTOP_TIMEOUT_MS = 1_200_000
 /**
  * While one file waits for votes, another can use the CPU. More than two files would starve each
  * other.
  */
-const SIDE_BY_SIDE = Math.min(2, availableParallelism())
+const PARALLEL_FILES = Math.min(2, availableParallelism())
 
 /** Runs the specs in real Chromium against the built page and the real server. */
 export default defineConfig({
@@ -25,11 +25,11 @@ export default defineConfig({
     pool: 'forks',
     // Files that run in the same process share one browser.
     isolate: false,
-    maxWorkers: SIDE_BY_SIDE,
-    fileParallelism: SIDE_BY_SIDE > 1,
+    maxWorkers: PARALLEL_FILES,
+    fileParallelism: PARALLEL_FILES > 1,
     sequence: { concurrent: false, sequencer: LongestFirst },
-    testTimeout: LAST_RESORT_MS,
-    hookTimeout: LAST_RESORT_MS,
+    testTimeout: BACKSTOP_TIMEOUT_MS,
+    hookTimeout: BACKSTOP_TIMEOUT_MS,
     // A retry would hide a race.
     retry: 0,
     allowOnly: false,

@@ -16,17 +16,17 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
 const read = (args: string[], env = {}) => readAgentOptions(args, env, '/home/ada')
-const at = (name: string) => join(folder, name)
+const pathOf = (name: string) => join(folder, name)
 
 describe('readAgentOptions', () => {
   it('reads the name and program from the files, and names the data folder after them', async () => {
-    expect(await read([at('poet.toml'), at('poet.js')])).toEqual({
+    expect(await read([pathOf('poet.toml'), pathOf('poet.js')])).toEqual({
       join: 'http://127.0.0.1:8080',
       name: 'Poet',
       dataDirectory: join('/home/ada', 'agents', 'poet'),
       program: { toml: expect.stringContaining('[meme_config]'), script: expect.stringContaining('decide') }
     })
-    expect(await read([at('poet.js'), '--name', 'Bard', '--data', 'here'], { QUORUMBLE_JOIN: 'http://class:1' })).toMatchObject({
+    expect(await read([pathOf('poet.js'), '--name', 'Bard', '--data', 'here'], { QUORUMBLE_JOIN: 'http://class:1' })).toMatchObject({
       join: 'http://class:1',
       name: 'Bard',
       dataDirectory: 'here',
@@ -45,11 +45,11 @@ describe('readAgentOptions', () => {
   })
 
   it('reads UTF-16 files saved by Windows, and rejects a legacy code page instead of guessing', async () => {
-    expect(await read([at('BARD.TOML.txt')])).toMatchObject({ name: 'Zoë', dataDirectory: join('/home/ada', 'agents', 'BARD') })
-    await expect(read([at('ansi.toml')])).rejects.toThrow(/ansi.toml is saved in an old encoding.*UTF-8/)
+    expect(await read([pathOf('BARD.TOML.txt')])).toMatchObject({ name: 'Zoë', dataDirectory: join('/home/ada', 'agents', 'BARD') })
+    await expect(read([pathOf('ansi.toml')])).rejects.toThrow(/ansi.toml is saved in an old encoding.*UTF-8/)
   })
 
   it('reports the line number of an invalid setting', async () => {
-    await expect(read([at('bad.toml')])).rejects.toThrow(/bad.toml, line 2: /)
+    await expect(read([pathOf('bad.toml')])).rejects.toThrow(/bad.toml, line 2: /)
   })
 })

@@ -6,9 +6,9 @@ import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { parseConfig } from '../src/agent/config/toml'
 import type { AgentProgram } from '../src/agent/config/config'
-import { settingsIn, StartError } from './options'
+import { trimmedEnv, StartError } from './options'
 import { openPeer } from './peer'
-import { textOf } from './textFile'
+import { readTextFile } from './textFile'
 
 /** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
 const TOML_FILE = /\.toml(?:\.txt)?$/i
@@ -38,25 +38,25 @@ export interface AgentOptions {
  */
 export async function readAgentOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>, home: string): Promise<AgentOptions | null> {
   const { values, positionals } = readArgs(args)
-  const { QUORUMBLE_DATA, QUORUMBLE_JOIN } = settingsIn(env)
+  const { QUORUMBLE_DATA, QUORUMBLE_JOIN } = trimmedEnv(env)
   if (values.help) return null
   const [tomlFile, ...moreToml] = positionals.filter(file => TOML_FILE.test(file))
   const [scriptFile, ...moreScripts] = positionals.filter(file => SCRIPT_FILE.test(file))
-  const odd = [...moreToml, ...moreScripts, ...positionals.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))][0]
-  if (odd !== undefined) throw new StartError(`Unexpected file "${odd}". Give one .toml file, one .js file, or one of each.`)
-  const toml = tomlFile === undefined ? '' : await textOf(tomlFile)
+  const unexpected = [...moreToml, ...moreScripts, ...positionals.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))][0]
+  if (unexpected !== undefined) throw new StartError(`Unexpected file "${unexpected}". Give one .toml file, one .js file, or one of each.`)
+  const toml = tomlFile === undefined ? '' : await readTextFile(tomlFile)
   const { config, problems } = parseConfig(toml)
   for (const { severity, line, message } of problems) {
-    const sentence = `${tomlFile}${line === null ? '' : `, line ${line}`}: ${message}`
-    if (severity === 'error') throw new StartError(sentence)
-    console.error(sentence)
+    const report = `${tomlFile}${line === null ? '' : `, line ${line}`}: ${message}`
+    if (severity === 'error') throw new StartError(report)
+    console.error(report)
   }
-  const named = basename(tomlFile ?? scriptFile ?? 'agent').replace(/\.\w+(?:\.txt)?$/, '')
+  const folderName = basename(tomlFile ?? scriptFile ?? 'agent').replace(/\.\w+(?:\.txt)?$/, '')
   return {
     join: (values.join ?? QUORUMBLE_JOIN) || 'http://127.0.0.1:8080',
     name: values.name ?? config?.name ?? null,
-    dataDirectory: (values.data ?? QUORUMBLE_DATA) || join(home, 'agents', named),
-    program: { toml, script: scriptFile === undefined ? null : await textOf(scriptFile) }
+    dataDirectory: (values.data ?? QUORUMBLE_DATA) || join(home, 'agents', folderName),
+    program: { toml, script: scriptFile === undefined ? null : await readTextFile(scriptFile) }
   }
 }
 

@@ -5,28 +5,28 @@
 import { readFileSync } from 'node:fs'
 import { rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { noteOfText, noteWriter } from '../src/node/classroom/classNote'
-import type { ClassNote } from '../src/node/classroom/classNote'
+import { parseClassRecord, createClassRecordWriter } from '../src/node/classroom/classNote'
+import type { ClassRecord } from '../src/node/classroom/classNote'
 
-const FILE = 'class.json'
+const FILE_NAME = 'class.json'
 
 export class ClassFile {
   readonly #path: string
-  readonly write = noteWriter(text => this.#replace(text))
+  readonly write = createClassRecordWriter(text => this.#writeAtomically(text))
 
   constructor(dataDirectory: string) {
-    this.#path = join(dataDirectory, FILE)
+    this.#path = join(dataDirectory, FILE_NAME)
   }
 
-  read(): ClassNote | null {
+  read(): ClassRecord | null {
     try {
-      return noteOfText(readFileSync(this.#path, 'utf8'))
+      return parseClassRecord(readFileSync(this.#path, 'utf8'))
     } catch {
       return null
     }
   }
 
-  async #replace(text: string): Promise<void> {
+  async #writeAtomically(text: string): Promise<void> {
     await writeFile(`${this.#path}.new`, text, { mode: 0o600 })
     await rename(`${this.#path}.new`, this.#path)
   }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { patience } from '../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../scripts/lib/pace.mjs'
 import { toHex } from '../src/core/bytes'
-import { classBytes } from '../src/core/classWords'
+import { classMessageHash } from '../src/core/classWords'
 import { verifyZip215 } from '../src/core/crypto/ed25519'
 import { signerAt } from '../src/core/testing/network'
 import { ClassService } from './classService'
@@ -13,19 +13,19 @@ import { FakeNode, fakeStatus } from './testing/fakeNode'
 
 const SECRET = 'a'.repeat(22)
 const server = signerAt(1)
-let front, service, node, rests, next, note
+let front, service, node, suspendCalls, next, savedJson
 let base = ''
 let now = 1_000_000
 /** Starts the class service. Calling it again simulates a server restart. */
 function start() {
-  const hands = { signer: server, rest: on => rests.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
+  const controls = { signer: server, rest: on => suspendCalls.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
   service = new ClassService({
     node: () => node,
-    hands: () => hands,
+    controls: () => controls,
     secret: () => SECRET,
     address: () => 'here',
     now: () => now,
-    file: { read: () => JSON.parse(note), write: kept => (note = JSON.stringify(kept)) },
+    file: { read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) },
     next: async () => {
       next++
     }
@@ -33,7 +33,7 @@ function start() {
 }
 
 beforeAll(async () => {
-  const classroom = { answer: (...what) => service.answer(...what), isResting: false }
+  const classroom = { answer: (...args) => service.answer(...args), isSuspended: false }
   const current = () => node
   const handler = createHttpApi({ node: current, metrics: createMetrics(current, () => 0), now: () => now, classroom })
   front = new FrontServer({ files: new Map(), gate: new RelayGate(() => null), handler })
@@ -42,10 +42,10 @@ beforeAll(async () => {
 afterAll(() => front.close())
 beforeEach(() => {
   node = new FakeNode()
-  rests = []
+  suspendCalls = []
   next = 0
   now = 1_000_000
-  note = 'null'
+  savedJson = 'null'
   start()
   return () => service.end()
 })
@@ -55,15 +55,15 @@ async function post(body) {
   const response = await fetch(base, { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) })
   return { status: response.status, ...(await response.json()) }
 }
-function words(signer, at = now, networkId = fakeStatus.networkId, name) {
+function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name) {
   const text = JSON.stringify({ at, name })
-  return { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classBytes(networkId, text))) }
+  return { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) }
 }
 
 describe('/api/class', () => {
   it('has no class until the projector or the teacher requests one', async () => {
     expect(await get()).toEqual({ now, board: null, wish: null })
-    expect(await post(words(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
+    expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
     const { board } = await get('?wall')
     expect(board).toMatchObject({ networkId: fakeStatus.networkId, pupils: [], experiment: null })
     expect((await get(`?since=${board.serial}`)).board).toBeNull()
@@ -75,22 +75,22 @@ describe('/api/class', () => {
       expect(await post({ teacher, do: split })).toMatchObject({ status: 403, code: 'not-teacher' })
     expect((await get('?wall')).board.experiment).toBeNull()
     expect(await post({ teacher: SECRET, do: split })).toMatchObject({ status: 200 })
-    expect(rests, 'the node of the server is suspended too').toEqual([true])
+    expect(suspendCalls, 'the node of the server is suspended too').toEqual([true])
     await post({ teacher: SECRET, do: { kind: 'normal' } })
-    expect(rests).toEqual([true, false])
+    expect(suspendCalls).toEqual([true, false])
   })
 
   it('authenticates a student once by signature and afterwards by token', async () => {
     await get('?wall')
     const ada = signerAt(5)
-    const refused = [
-      { ...words(ada), signature: toHex(signerAt(6).sign(new Uint8Array(3))) },
-      words(ada, now - 120_000),
-      words(ada, now, 'b'.repeat(64)),
+    const invalidGreetings = [
+      { ...signedGreeting(ada), signature: toHex(signerAt(6).sign(new Uint8Array(3))) },
+      signedGreeting(ada, now - 120_000),
+      signedGreeting(ada, now, 'b'.repeat(64)),
       { text: 7, publicKey: 'x', signature: null }
     ]
-    for (const wrong of refused) expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
-    const { token, board } = await post(words(ada, now, fakeStatus.networkId, 'Moth'))
+    for (const wrong of invalidGreetings) expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
+    const { token, board } = await post(signedGreeting(ada, now, fakeStatus.networkId, 'Moth'))
     expect(board.pupils, 'the student is not registered on the chain yet').toMatchObject([{ publicKey: toHex(ada.publicKey), name: 'Moth' }])
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
@@ -102,11 +102,11 @@ describe('/api/class', () => {
 
   it('signs class commands with the server key, for this room only', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
-    const { wish } = await get()
-    const [publicKey, signature] = [wish.publicKey, wish.signature].map(hex => Uint8Array.from(Buffer.from(hex, 'hex')))
-    const holds = network => verifyZip215({ publicKey, message: classBytes(network, wish.text), signature })
-    expect([wish.publicKey, holds(fakeStatus.networkId), holds('b'.repeat(64))]).toEqual([toHex(server.publicKey), true, false])
-    expect(JSON.parse(wish.text)).toMatchObject({ pause: true, networkId: fakeStatus.networkId })
+    const { wish: command } = await get()
+    const [publicKey, signature] = [command.publicKey, command.signature].map(hex => Uint8Array.from(Buffer.from(hex, 'hex')))
+    const verifiesFor = network => verifyZip215({ publicKey, message: classMessageHash(network, command.text), signature })
+    expect([command.publicKey, verifiesFor(fakeStatus.networkId), verifiesFor('b'.repeat(64))]).toEqual([toHex(server.publicKey), true, false])
+    expect(JSON.parse(command.text)).toMatchObject({ pause: true, networkId: fakeStatus.networkId })
   })
 
   it('returns a reason for malformed JSON, an oversized body and a command that the room rejects', async () => {
@@ -118,20 +118,20 @@ describe('/api/class', () => {
   })
 
   it('rejects malformed commands and ignores malformed student fields without disturbing the class', async () => {
-    const greeted = await (await get('?wall'), post(words(signerAt(5))))
-    const wishes = [null, 7, [], {}, { kind: 'begin' }, { kind: 'begin', name: 'toString' }, { kind: 'ask', text: 'x', options: 3 }, { kind: 'rename', who: 3 }]
-    for (const wish of wishes) {
-      const { code, message, status } = await post({ teacher: SECRET, do: wish })
-      expect([400, 409], JSON.stringify(wish)).toContain(status)
-      expect([code, message], JSON.stringify(wish)).toEqual([expect.stringMatching(/^[a-z-]+$/), expect.stringMatching(/\.$/)])
+    const greeted = await (await get('?wall'), post(signedGreeting(signerAt(5))))
+    const commands = [null, 7, [], {}, { kind: 'begin' }, { kind: 'begin', name: 'toString' }, { kind: 'ask', text: 'x', options: 3 }, { kind: 'rename', who: 3 }]
+    for (const command of commands) {
+      const { code, message, status } = await post({ teacher: SECRET, do: command })
+      expect([400, 409], JSON.stringify(command)).toContain(status)
+      expect([code, message], JSON.stringify(command)).toEqual([expect.stringMatching(/^[a-z-]+$/), expect.stringMatching(/\.$/)])
     }
-    const odd = { token: greeted.token, since: null, answer: null, name: 3, follows: 'x', report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] } }
-    expect(await post(odd)).toMatchObject({ status: 200 })
+    const malformed = { token: greeted.token, since: null, answer: null, name: 3, follows: 'x', report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] } }
+    expect(await post(malformed)).toMatchObject({ status: 200 })
     expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
   })
 
   it('resumes the class after a restart during an experiment, and returns the room to normal', async () => {
-    const teach = wish => post({ teacher: SECRET, do: wish })
+    const teach = command => post({ teacher: SECRET, do: command })
     await get('?wall')
     const [ada, ben, eve] = [5, 6, 7].map(signerAt)
     for (const [each, name] of [
@@ -139,21 +139,21 @@ describe('/api/class', () => {
       [ben, 'Ben'],
       [eve, 'Eve']
     ])
-      await post({ token: (await post(words(each))).token, since: 0, name })
+      await post({ token: (await post(signedGreeting(each))).token, since: 0, name })
     await teach({ kind: 'remove', who: toHex(eve.publicKey), back: false })
     await teach({ kind: 'order', studioLocked: true })
     await teach({ kind: 'ask', about: 'pause', text: 'And now?', options: ['This', 'That'] })
-    const { token, board } = await post(words(ada))
+    const { token, board } = await post(signedGreeting(ada))
     await post({ token, since: 0, answer: { question: board.question.id, option: 1 } })
     const before = (await teach({ kind: 'begin', name: 'split' })).board
-    expect([before.experiment.name, rests]).toEqual(['split', [true]])
+    expect([before.experiment.name, suspendCalls]).toEqual(['split', [true]])
 
     service.end()
     start()
     now += 5000
     // A student sends the first request, before the projector or the teacher has reconnected.
     expect(await post({ token, since: before.serial })).toMatchObject({ status: 403, code: 'unknown-pupil' })
-    const after = (await post(words(ada))).board
+    const after = (await post(signedGreeting(ada))).board
     expect(after.serial, 'clients must not mistake the new board for their cached one').toBeGreaterThan(before.serial)
     expect(after).toMatchObject({ experiment: null, studioLocked: true, removed: [{ name: 'Eve' }], question: { id: board.question.id, answers: 1 } })
     expect(after.pupils.map(({ name, state }) => [name, state])).toEqual([
@@ -174,7 +174,7 @@ describe('/api/class', () => {
 
   it('times out an experiment while the teacher is offline, and lets the teacher end one from another device', async () => {
     await get('?wall')
-    const { token } = await post(words(signerAt(5)))
+    const { token } = await post(signedGreeting(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 200_000
     expect((await post({ token, since: 0 })).board.experiment, 'the experiment continues without the teacher').toMatchObject({ name: 'pause' })
@@ -182,8 +182,8 @@ describe('/api/class', () => {
     await post({ teacher: SECRET, do: { kind: 'clear' } })
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 300_001
-    await vi.waitFor(async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }), patience(5000))
-    expect(rests).toEqual([true, false, true, false])
+    await vi.waitFor(async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }), scaledTimeout(5000))
+    expect(suspendCalls).toEqual([true, false, true, false])
   })
 
   it('starts a new room for the next class', async () => {

@@ -5,11 +5,11 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { ClassCall } from '../src/bridge/classroom'
-import { ClassHost, MAX_WORDS, TOO_LONG } from '../src/node/classroom/classHost'
+import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../src/node/classroom/classHost'
 import type { ClassInit } from '../src/node/classroom/classHost'
 import { CLASS_PATH } from './endpoints'
-import type { HeadlessNode } from './node'
-import { requestBody } from './requestBody'
+import type { ServerNode } from './node'
+import { readRequestBody } from './requestBody'
 import { sendJson } from './responses'
 import { isTeacher } from './teacherKey'
 
@@ -19,7 +19,7 @@ import { isTeacher } from './teacherKey'
  */
 const TOKEN_BYTES = 16
 
-export type ServiceInit = Pick<ClassInit, 'address' | 'file' | 'hands' | 'next' | 'node' | 'now'> & {
+export type ClassServiceInit = Pick<ClassInit, 'address' | 'file' | 'controls' | 'next' | 'node' | 'now'> & {
   /** The secret in the teacher's URL, or null until the server has read it. */
   secret: () => string | null
 }
@@ -27,26 +27,26 @@ export type ServiceInit = Pick<ClassInit, 'address' | 'file' | 'hands' | 'next' 
 export class ClassService {
   readonly #host: ClassHost
 
-  constructor(init: ServiceInit) {
+  constructor(init: ClassServiceInit) {
     this.#host = new ClassHost({
       ...init,
       isTeacher: given => isTeacher(init.secret(), given),
       draw: below => randomInt(below),
       token: () => randomBytes(TOKEN_BYTES).toString('base64url'),
-      every: (ms, look) => {
-        const timer = setInterval(look, ms)
+      every: (ms, callback) => {
+        const timer = setInterval(callback, ms)
         return () => clearInterval(timer)
       }
     })
   }
 
   /** Whether a class experiment has deliberately suspended the server's node. */
-  get isResting(): boolean {
-    return this.#host.isResting
+  get isSuspended(): boolean {
+    return this.#host.isSuspended
   }
 
   /** Also true for a class that was running before the server restarted. */
-  isRunning(node: HeadlessNode): boolean {
+  isRunning(node: ServerNode): boolean {
     // Reading the board resumes such a class synchronously.
     void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
     return this.#host.isOpen
@@ -56,9 +56,9 @@ export class ClassService {
     this.#host.end()
   }
 
-  async answer(request: IncomingMessage, response: ServerResponse, path: string, node: HeadlessNode): Promise<void> {
-    const call = await callOf(request, path)
-    const { body, status } = call === null ? TOO_LONG : await this.#host.answer(call, node)
+  async answer(request: IncomingMessage, response: ServerResponse, path: string, node: ServerNode): Promise<void> {
+    const call = await readClassCall(request, path)
+    const { body, status } = call === null ? BODY_TOO_LARGE : await this.#host.answer(call, node)
     // Close the connection after an oversized body, or its unread part would be parsed as the next
     // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
@@ -69,10 +69,10 @@ export class ClassService {
  * Converts an HTTP request into a call to the class host.
  * @returns null if the body is too long
  */
-async function callOf(request: IncomingMessage, path: string): Promise<ClassCall | null> {
-  const asked = new URLSearchParams(request.url!.split('?')[1])
-  if (path !== CLASS_PATH) return { ask: 'past', after: Number(asked.get('after') ?? 0) }
-  if (request.method !== 'POST') return { ask: 'board', since: Number(asked.get('since') ?? 0), wall: asked.has('wall') }
-  const text = await requestBody(request, MAX_WORDS)
+async function readClassCall(request: IncomingMessage, path: string): Promise<ClassCall | null> {
+  const query = new URLSearchParams(request.url!.split('?')[1])
+  if (path !== CLASS_PATH) return { ask: 'past', after: Number(query.get('after') ?? 0) }
+  if (request.method !== 'POST') return { ask: 'board', since: Number(query.get('since') ?? 0), wall: query.has('wall') }
+  const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
   return text === null ? null : { ask: 'words', text }
 }

@@ -5,11 +5,11 @@
  */
 import '../src/platform/headless/polyfills'
 import { StartError } from './options'
-import { inOneSentence, onEnd, run } from './run'
+import { exitOnStartError, onShutdown, run } from './run'
 import { DIST } from './server'
 import { userFolder } from './userFolder'
 
-const COMMANDS = `Quorumble: consensus you can poke.
+const COMMANDS_HELP = `Quorumble: consensus you can poke.
 
   quorumble [options]           run the server (options below)
   quorumble agent [files]       run an agent without a browser; see quorumble agent --help
@@ -18,29 +18,29 @@ const COMMANDS = `Quorumble: consensus you can poke.
   quorumble sim [options]       run the simulator; see quorumble sim --help
 `
 
-const [command = '', ...rest] = process.argv.slice(2)
+const [command = '', ...commandArgs] = process.argv.slice(2)
 
 async function page(): Promise<void> {
-  const [folder, ...more] = rest
+  const [folder, ...more] = commandArgs
   if (folder === undefined || folder.startsWith('-') || more.length > 0) throw new StartError('Give exactly one folder: quorumble page <folder>.')
   console.log(await (await import('./copyPage')).copyPage(DIST, folder))
 }
 
 async function agent(): Promise<void> {
   const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agentCommand')
-  const options = await readAgentOptions(rest, process.env, userFolder())
+  const options = await readAgentOptions(commandArgs, process.env, userFolder())
   if (options === null) return console.log(AGENT_HELP)
   const running = runAgent(options)
-  onEnd(async () => (await running.catch(() => null))?.stop())
+  onShutdown(async () => (await running.catch(() => null))?.stop())
   await running
 }
 
 async function miner(): Promise<void> {
   const { MINE_HELP, readMineOptions } = await import('./mineCommand')
-  const options = readMineOptions(rest)
+  const options = readMineOptions(commandArgs)
   if (options === null) return console.log(MINE_HELP)
   const running = (await import('./miner')).mine(options)
-  onEnd(async () => (await running.catch(() => null))?.stop())
+  onShutdown(async () => (await running.catch(() => null))?.stop())
   await running
 }
 
@@ -52,8 +52,8 @@ async function simulator(): Promise<void> {
 
 async function server(): Promise<void> {
   if (command !== '' && !command.startsWith('-')) throw new StartError(`Unknown command "${command}". Run "quorumble --help" for the list of commands.`)
-  if (command === '--help' || command === '-h') console.log(COMMANDS)
+  if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
   await run(async (store, options) => (await import('./openNode')).openNode(store, options), userFolder())
 }
 
-await inOneSentence({ agent, mine: miner, page, sim: simulator }[command] ?? server)
+await exitOnStartError({ agent, mine: miner, page, sim: simulator }[command] ?? server)

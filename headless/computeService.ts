@@ -6,9 +6,9 @@ import { parentPort } from 'node:worker_threads'
 import { packVerdicts, unpackChecks } from '../src/core/crypto/checkBatch'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 parentPort?.on('message', (bytes: Uint8Array) => {
   const verdicts = packVerdicts(unpackChecks(bytes).map(check => verifier.verify(check)))

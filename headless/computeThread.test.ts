@@ -7,26 +7,26 @@ import { createSigner } from '../src/core/crypto/ed25519'
 import type { SignatureCheck } from '../src/core/crypto/ed25519'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createAsyncVerifier, createOffloadingVerifier } from '../src/core/crypto/verifier'
-import type { AsyncVerifier, BatchJudge } from '../src/core/crypto/verifier'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
-import { nodeThread } from '../src/platform/headless/nodeThread'
+import type { AsyncVerifier, BatchVerifier } from '../src/core/crypto/verifier'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { workerThreadStarter } from '../src/platform/headless/nodeThread'
 
 const signers = [1, 2, 3].map(number => createSigner(new Uint8Array(32).fill(number)))
 
 /** Creates signature checks for messages of different lengths. Every third signature is invalid. */
 function checks(count: number): { checks: SignatureCheck[]; verdicts: boolean[] } {
-  const made = Array.from({ length: count }, (_, i) => {
+  const cases = Array.from({ length: count }, (_, i) => {
     const { publicKey, sign } = signers[i % signers.length]!
     const message = new Uint8Array(i).fill(i)
     const forged = i % 3 === 2
     return { check: { publicKey, message, signature: sign(forged ? Uint8Array.of(1, ...message) : message) }, verdict: !forged }
   })
-  return { checks: made.map(({ check }) => check), verdicts: made.map(({ verdict }) => verdict) }
+  return { checks: cases.map(({ check }) => check), verdicts: cases.map(({ verdict }) => verdict) }
 }
 
 /** Creates a verifier that runs on this thread and counts the signatures that it is given. */
-function counted(cache: VerificationCache): { verifier: AsyncVerifier; asked: () => number } {
-  const fast = createNodeFast()
+function countingVerifier(cache: VerificationCache): { verifier: AsyncVerifier; asked: () => number } {
+  const fast = createNodeFastVerifier()
   const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fast.verify(check) } })
   let asked = 0
   return {
@@ -53,10 +53,10 @@ describe('server compute thread', () => {
   afterEach(() => thread?.end())
 
   it('returns the correct verdicts for each batch in order, and caches them', async () => {
-    thread = availableParallelism() < 2 ? null : createComputeThread(nodeThread(new URL('./computeEntry.mjs', import.meta.url)), true)
-    const elsewhere = thread ?? { judge: () => Promise.reject(new Error('no compute thread on a single-core machine')) }
+    thread = availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), true)
+    const elsewhere = thread ?? { verifyBatch: () => Promise.reject(new Error('no compute thread on a single-core machine')) }
     const cache = new VerificationCache()
-    const { verifier: here, asked } = counted(cache)
+    const { verifier: here, asked } = countingVerifier(cache)
     const verifier = createOffloadingVerifier({ cache, here, elsewhere })
     const first = checks(30)
     const second = { checks: [...first.checks].reverse(), verdicts: [...first.verdicts].reverse() }
@@ -70,37 +70,37 @@ describe('server compute thread', () => {
 })
 
 describe('offloading verifier', () => {
-  const silent = { post: () => undefined, end: () => undefined }
+  const idleThread = { post: () => undefined, end: () => undefined }
 
   it('verifies a small batch on the calling thread', async () => {
     const cache = new VerificationCache()
-    const elsewhere: BatchJudge = { judge: () => Promise.reject(new Error('a small batch must not be offloaded')) }
-    const { verifier: here, asked } = counted(cache)
+    const elsewhere: BatchVerifier = { verifyBatch: () => Promise.reject(new Error('a small batch must not be offloaded')) }
+    const { verifier: here, asked } = countingVerifier(cache)
     const few = checks(5)
     expect(await createOffloadingVerifier({ cache, here, elsewhere }).verifyAll(few.checks)).toEqual(few.verdicts)
     expect(asked()).toBe(5)
   })
 
   it('verifies locally while the thread starts, and offloads once it is ready', async () => {
-    let up = (): void => undefined
+    let signalReady = (): void => undefined
     const elsewhere = createComputeThread(events => {
-      up = () => events.answered(new Uint8Array())
-      return { ...silent, post: bytes => events.answered(packVerdicts(unpackChecks(bytes).map(() => true))) }
+      signalReady = () => events.answered(new Uint8Array())
+      return { ...idleThread, post: bytes => events.answered(packVerdicts(unpackChecks(bytes).map(() => true))) }
     }, false)
     const cache = new VerificationCache()
-    const { verifier: here, asked } = counted(cache)
+    const { verifier: here, asked } = countingVerifier(cache)
     const verifier = createOffloadingVerifier({ cache, here, elsewhere })
     const before = checks(20)
     expect(await verifier.verifyAll(before.checks)).toEqual(before.verdicts)
-    expect([asked(), elsewhere.judged]).toEqual([20, 0])
-    up()
+    expect([asked(), elsewhere.verifiedCount]).toEqual([20, 0])
+    signalReady()
     await verifier.verifyAll(checks(40).checks)
-    expect([asked(), elsewhere.judged]).toEqual([20, 20])
+    expect([asked(), elsewhere.verifiedCount]).toEqual([20, 20])
   })
 
   it.each([
-    ['exits before it replies', (events: ThreadEvents) => ({ ...silent, post: () => events.failed() })],
-    ['sends an unexpected reply', (events: ThreadEvents) => ({ ...silent, post: () => events.answered(new Uint8Array(1)) })],
+    ['exits before it replies', (events: ThreadEvents) => ({ ...idleThread, post: () => events.failed() })],
+    ['sends an unexpected reply', (events: ThreadEvents) => ({ ...idleThread, post: () => events.answered(new Uint8Array(1)) })],
     [
       'fails to start',
       () => {
@@ -115,7 +115,7 @@ describe('offloading verifier', () => {
     }, true)
     for (const count of [20, 25]) {
       const cache = new VerificationCache()
-      const { verifier: here, asked } = counted(cache)
+      const { verifier: here, asked } = countingVerifier(cache)
       const many = checks(count)
       expect(await createOffloadingVerifier({ cache, here, elsewhere }).verifyAll(many.checks)).toEqual(many.verdicts)
       expect(asked()).toBe(count)

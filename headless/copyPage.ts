@@ -4,7 +4,7 @@ import { join, relative } from 'node:path'
 import { StartError } from './options'
 
 /** Recognises the index.html of an earlier copy. */
-const OURS = /<title>Quorumble/
+const QUORUMBLE_TITLE = /<title>Quorumble/
 
 /**
  * Adds and overwrites files but never deletes any, so that tabs with an older version open can
@@ -16,9 +16,9 @@ const OURS = /<title>Quorumble/
 export async function copyPage(from: string, to: string): Promise<string> {
   if (!(await stat(join(from, 'index.html')).catch(() => null))) throw new StartError('The page is not built. Run "npm run build".')
   try {
-    const present = await readdir(to).catch((error: unknown) => ((error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)))
+    const existingFiles = await readdir(to).catch((error: unknown) => ((error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)))
     const index = await readFile(join(to, 'index.html'), 'utf8').catch(() => '')
-    if (present.length > 0 && !OURS.test(index)) throw new StartError(`${to} contains other files. Choose a new folder or an empty one.`)
+    if (existingFiles.length > 0 && !QUORUMBLE_TITLE.test(index)) throw new StartError(`${to} contains other files. Choose a new folder or an empty one.`)
     // Skip dotfiles, such as the build manifest, which should not be published.
     await cp(from, to, { recursive: true, filter: path => !/(^|[\\/])\./.test(relative(from, path)) })
   } catch (error) {

@@ -7,7 +7,7 @@ import { StartError } from './options'
  * Holds each key's signing watermark. It is outside the store's folder so that it survives if the
  * store is lost or replaced (R6).
  */
-export const MARKS_FOLDER = 'promises'
+export const WATERMARKS_FOLDER = 'promises'
 
 const STORE_FOLDER = 'node'
 const ASIDE_PREFIX = `${STORE_FOLDER}-until-`

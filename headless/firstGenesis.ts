@@ -6,7 +6,7 @@ import { fromHex } from '../src/core/bytes'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../src/core/consensus/validatorSet'
 import { DAY_MS } from '../src/core/families/midnight/parameters'
 import { checkConfig, configWith, familyModule, FAMILIES } from '../src/core/families/registry'
-import { CARRIES_ON, checkGenesis, createGenesis, OLD_PARAMETERS, playgroundConfig } from '../src/core/genesis'
+import { RECOVERABLE_PARAMETERS, checkGenesis, createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../src/core/genesis'
 import type { Founder, NetworkOptions } from '../src/core/genesis'
 import type { ChainConfig, Genesis } from '../src/core/schema'
 import { TIERS } from '../src/core/state/stake'
@@ -26,7 +26,7 @@ const FOUNDER_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposi
 const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 
 /** The server options that determine the genesis. */
-type Wishes = Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'>
+type GenesisOptions = Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'>
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
 /**
@@ -49,10 +49,10 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
  * @throws StartError if the options are invalid, such as an unknown family or an invalid authority
  *   key
  */
-export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<NetworkOptions, 'time' | 'salt'>): Genesis {
+export function firstGenesis(founder: Founder, options: GenesisOptions, unique: Pick<NetworkOptions, 'time' | 'salt'>): Genesis {
   const { authority, carriesOn, leakAfter, membership } = options
-  const age = carriesOn ? CARRIES_ON : OLD_PARAMETERS
-  const wayOut = leakAfter === null ? { authority: authority === null ? founder.publicKey : fromHex(authority)! } : { leakAfter, minCommittee: 1 }
+  const ruleParameters = carriesOn ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS
+  const recoveryRules = leakAfter === null ? { authority: authority === null ? founder.publicKey : fromHex(authority)! } : { leakAfter, minCommittee: 1 }
   const checked = checkGenesis(
     createGenesis({
       name: NETWORK_NAME,
@@ -61,9 +61,9 @@ export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<Net
       // the next midnight, the genesis must be dated to the previous one.
       time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
       config: firstConfig(options),
-      ...ADMISSIONS[membership ?? 'open'](founder, age.schemaVersion),
-      ...wayOut,
-      ...age
+      ...ADMISSIONS[membership ?? 'open'](founder, ruleParameters.schemaVersion),
+      ...recoveryRules,
+      ...ruleParameters
     })
   )
   if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)
@@ -72,17 +72,17 @@ export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<Net
 
 /** @throws StartError if the family or mode is unknown, or its parameters are invalid */
 export function firstConfig({ family, blockIntervalMs }: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
-  const pace = blockIntervalMs === null ? {} : { blockIntervalMs }
-  if (family === null) return { ...playgroundConfig(), ...pace }
+  const intervalOverride = blockIntervalMs === null ? {} : { blockIntervalMs }
+  if (family === null) return { ...playgroundConfig(), ...intervalOverride }
   const module = familyModule(family.name)
   const mode = family.mode === null ? 0 : (module?.modes.indexOf(family.mode) ?? -1)
   if (module === null || mode < 0) {
     const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
     throw new StartError(`Unknown family or mode "${[family.name, family.mode].filter(Boolean).join(':')}". Choose one of: ${known}.`)
   }
-  const set = configWith(module, mode, family.parameters)
-  const config = set.ok ? { ...playgroundConfig(set.value), ...pace } : null
-  const bad = set.ok ? checkConfig(config!) : set
-  if (config === null || bad !== null) throw new StartError(`The family settings are invalid: ${bad!.detail}.`)
+  const familyConfig = configWith(module, mode, family.parameters)
+  const config = familyConfig.ok ? { ...playgroundConfig(familyConfig.value), ...intervalOverride } : null
+  const problem = familyConfig.ok ? checkConfig(config!) : familyConfig
+  if (config === null || problem !== null) throw new StartError(`The family settings are invalid: ${problem!.detail}.`)
   return config
 }

@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '../src/bridge/views'
-import type { ClassHands } from '../src/node/classroom/classHost'
+import type { HostControls } from '../src/node/classroom/classHost'
 import type { NodeStore } from '../src/node/ports'
-import type { HeadlessNode } from './node'
+import type { ServerNode } from './node'
 
 /** How often the node's status is read. */
 const POLL_MS = 250
@@ -36,7 +36,7 @@ export async function reopenClosedHeights(store: NodeStore): Promise<void> {
  * Waits for the room to pause, then submits one recovery checkpoint. Rejects if `signal` aborts.
  * @returns a description of the outcome for the operator
  */
-export async function forceRestart(node: Pick<HeadlessNode, 'status'>, submit: ClassHands['submit'], signal: AbortSignal): Promise<string> {
+export async function forceRestart(node: Pick<ServerNode, 'status'>, submit: HostControls['submit'], signal: AbortSignal): Promise<string> {
   const poll = async (): Promise<Status> => {
     await sleep(POLL_MS, null, { signal })
     return node.status()

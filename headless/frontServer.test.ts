@@ -40,14 +40,14 @@ afterAll(async () => {
   await rm(root, { recursive: true, force: true })
 })
 
-interface Answer {
+interface RawResponse {
   status: number
   headers: IncomingHttpHeaders
   body: Buffer
 }
 
 /** Sends the path unchanged, as an attacker would. `fetch` would normalise paths such as `/../`. */
-function ask(path: string, options: { method?: string; headers?: Record<string, string>; body?: string } = {}): Promise<Answer> {
+function rawRequest(path: string, options: { method?: string; headers?: Record<string, string>; body?: string } = {}): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const request = httpRequest({ host: '127.0.0.1', port, path, method: options.method ?? 'GET', headers: options.headers ?? {} }, response => {
       const chunks: Buffer[] = []
@@ -61,7 +61,7 @@ function ask(path: string, options: { method?: string; headers?: Record<string, 
 
 describe('FrontServer: static files', () => {
   it('serves the page at / with the security headers', async () => {
-    const { status, headers, body } = await ask('/')
+    const { status, headers, body } = await rawRequest('/')
     expect(status).toBe(200)
     expect(body.toString()).toContain('Quorumble')
     expect(headers['content-type']).toBe('text/html; charset=utf-8')
@@ -80,34 +80,34 @@ describe('FrontServer: static files', () => {
     ['/assets/index-B2xYz_9a.js', 'text/javascript; charset=utf-8'],
     ['/assets/core-Qwertz12.wasm', 'application/wasm']
   ])('serves %s with its content type and an immutable cache header', async (path, type) => {
-    const { headers } = await ask(path)
+    const { headers } = await rawRequest(path)
     expect(headers['content-type']).toBe(type)
     expect(headers['cache-control']).toBe('public, max-age=31536000, immutable')
   })
 
   it('compresses with gzip only if the client accepts it', async () => {
-    const packed = await ask('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': 'br, gzip;q=0.8' } })
-    expect(packed.headers['content-encoding']).toBe('gzip')
-    expect(packed.body.length).toBeLessThan(SCRIPT.length / 5)
-    expect(gunzipSync(packed.body).toString()).toBe(SCRIPT)
-    const plain = await ask('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': 'gzip;q=0' } })
+    const gzipped = await rawRequest('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': 'br, gzip;q=0.8' } })
+    expect(gzipped.headers['content-encoding']).toBe('gzip')
+    expect(gzipped.body.length).toBeLessThan(SCRIPT.length / 5)
+    expect(gunzipSync(gzipped.body).toString()).toBe(SCRIPT)
+    const plain = await rawRequest('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': 'gzip;q=0' } })
     expect(plain.headers['content-encoding']).toBeUndefined()
     expect(plain.body.toString()).toBe(SCRIPT)
-    expect(plain.headers.etag).not.toBe(packed.headers.etag)
+    expect(plain.headers.etag).not.toBe(gzipped.headers.etag)
     expect(plain.headers.vary).toBe('accept-encoding')
   })
 
   it('returns 304 when the ETag matches', async () => {
-    const { headers } = await ask('/')
-    const again = await ask('/', { headers: { 'if-none-match': `"other", ${headers.etag}` } })
+    const { headers } = await rawRequest('/')
+    const again = await rawRequest('/', { headers: { 'if-none-match': `"other", ${headers.etag}` } })
     expect(again.status).toBe(304)
     expect(again.body).toHaveLength(0)
-    expect((await ask('/', { headers: { 'if-none-match': '"other"' } })).status).toBe(200)
+    expect((await rawRequest('/', { headers: { 'if-none-match': '"other"' } })).status).toBe(200)
   })
 
   it('answers HEAD like GET, without the body', async () => {
-    const get = await ask('/')
-    const head = await ask('/', { method: 'HEAD' })
+    const get = await rawRequest('/')
+    const head = await rawRequest('/', { method: 'HEAD' })
     expect(head.status).toBe(200)
     expect(head.body).toHaveLength(0)
     expect(head.headers['content-length']).toBe(get.headers['content-length'])
@@ -127,7 +127,7 @@ describe('FrontServer: static files', () => {
     '/assets/',
     '/index.html%00'
   ])('returns 404 and leaks no file for %s', async path => {
-    const { status, headers, body } = await ask(path)
+    const { status, headers, body } = await rawRequest(path)
     expect(status).toBe(404)
     expect(headers['content-type']).toBe('text/html; charset=utf-8')
     expect(body.toString()).not.toContain('secret')
@@ -136,23 +136,23 @@ describe('FrontServer: static files', () => {
 
 describe('FrontServer: limits and errors', () => {
   it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'PATCH'])('rejects %s with a 405 JSON error', async method => {
-    const { status, headers, body } = await ask('/', { method })
+    const { status, headers, body } = await rawRequest('/', { method })
     expect(status).toBe(405)
     expect(headers.allow).toBe('GET, HEAD')
     expect(JSON.parse(body.toString())).toMatchObject({ code: 'method-not-allowed', message: expect.any(String) })
   })
 
   it('rejects a GET body, an overlong URL and oversized headers', async () => {
-    expect((await ask('/', { headers: { 'content-length': '5' }, body: 'hello' })).status).toBe(413)
-    expect((await ask(`/${'a'.repeat(3000)}`)).status).toBe(414)
-    expect((await ask('/', { headers: { 'x-long': 'a'.repeat(20_000) } })).status).toBe(431)
+    expect((await rawRequest('/', { headers: { 'content-length': '5' }, body: 'hello' })).status).toBe(413)
+    expect((await rawRequest(`/${'a'.repeat(3000)}`)).status).toBe(414)
+    expect((await rawRequest('/', { headers: { 'x-long': 'a'.repeat(20_000) } })).status).toBe(431)
   })
 
   it('returns 500 when a handler throws, and keeps serving', async () => {
-    const { status, body } = await ask('/throws')
+    const { status, body } = await rawRequest('/throws')
     expect(status).toBe(500)
     expect(JSON.parse(body.toString())).toMatchObject({ code: 'internal' })
-    expect((await ask('/')).status).toBe(200)
+    expect((await rawRequest('/')).status).toBe(200)
   })
 
   it('throws a helpful StartError when the port is taken or the host is not local', async () => {
@@ -184,8 +184,8 @@ describe('FrontServer: slow clients', () => {
       response.end(large)
       return true
     }
-    const impatient = new FrontServer({ files: new Map(), handler, gate: new RelayGate(() => null), silenceMs: 1000 })
-    const at = await impatient.listen('127.0.0.1', 0)
+    const shortTimeoutServer = new FrontServer({ files: new Map(), handler, gate: new RelayGate(() => null), idleTimeoutMs: 1000 })
+    const at = await shortTimeoutServer.listen('127.0.0.1', 0)
     const received = (reads: boolean): Promise<number> =>
       new Promise(resolve => {
         const socket = connect(at, '127.0.0.1', () => socket.write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n'))
@@ -199,6 +199,6 @@ describe('FrontServer: slow clients', () => {
     const [silent, reader] = await Promise.all([received(false), received(true)])
     expect(reader).toBeGreaterThan(large.length)
     expect(silent).toBeLessThan(large.length)
-    await impatient.close()
+    await shortTimeoutServer.close()
   })
 })

@@ -25,7 +25,7 @@ const HEADERS_TIMEOUT_MS = 10_000
 /** Time allowed for sending an entire request. */
 const REQUEST_TIMEOUT_MS = 30_000
 /** A client that reads nothing of its response for this long is disconnected. */
-const SILENCE_MS = 30_000
+const IDLE_TIMEOUT_MS = 30_000
 /** How long an idle connection stays open for the page's next request. */
 const KEEP_ALIVE_MS = 5_000
 /**
@@ -45,7 +45,7 @@ export interface FrontServerInit {
   handler: Handler
   gate: RelayGate
   /** Defaults to `IDLE_TIMEOUT_MS`. */
-  silenceMs?: number
+  idleTimeoutMs?: number
 }
 
 export class FrontServer {
@@ -61,7 +61,7 @@ export class FrontServer {
     })
     this.server.maxConnections = MAX_CONNECTIONS
     // The relay gate sets a separate timeout on relayed sockets.
-    this.server.timeout = init.silenceMs ?? SILENCE_MS
+    this.server.timeout = init.idleTimeoutMs ?? IDLE_TIMEOUT_MS
     this.server.on('connection', (socket: Socket) => {
       this.sockets.add(socket)
       socket.once('close', () => this.sockets.delete(socket))
@@ -79,10 +79,10 @@ export class FrontServer {
    */
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
-      const refused = (error: NodeJS.ErrnoException): void => reject(listenError(error, host, port))
-      this.server.once('error', refused)
+      const onListenError = (error: NodeJS.ErrnoException): void => reject(listenError(error, host, port))
+      this.server.once('error', onListenError)
       this.server.listen(port, host, () => {
-        this.server.off('error', refused)
+        this.server.off('error', onListenError)
         resolve((this.server.address() as AddressInfo).port)
       })
     })
@@ -115,8 +115,8 @@ export class FrontServer {
     if (url.length > MAX_URL_LENGTH)
       return sendError(request, response, 414, { code: 'url-too-long', message: `The URL is longer than ${MAX_URL_LENGTH} characters.` })
     const path = url.split(/[?#]/)[0] ?? '/'
-    const handsIn = request.method === 'POST' && POST_PATHS.includes(path)
-    if (request.method !== 'GET' && request.method !== 'HEAD' && !handsIn) {
+    const isAllowedPost = request.method === 'POST' && POST_PATHS.includes(path)
+    if (request.method !== 'GET' && request.method !== 'HEAD' && !isAllowedPost) {
       return sendError(
         request,
         response,
@@ -125,7 +125,7 @@ export class FrontServer {
         { allow: 'GET, HEAD', connection: 'close' }
       )
     }
-    if (!handsIn && hasBody(request))
+    if (!isAllowedPost && hasBody(request))
       return sendError(request, response, 413, { code: 'body-too-large', message: 'GET and HEAD requests must not have a body.' }, { connection: 'close' })
     if (await this.init.handler(request, response, path)) return
     const file = this.init.files.get(path)

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { TransactionIntent } from '../src/bridge/api'
 import type { Status } from '../src/bridge/views'
 import type { NodeRuntime } from '../src/node/runtime'
-import { governLater } from './govern'
+import { scheduleGovernance } from './govern'
 import { readOptions } from './options'
 
 const status = {
@@ -25,26 +25,26 @@ afterEach(() => {
 /**
  * Returns the transaction requests that a server submits when it is restarted with these options.
  */
-async function askedWith(...options: string[]) {
-  const asked: TransactionIntent[] = []
-  const submit = async (intent: TransactionIntent) => ({ ok: true, value: asked.push(intent) })
-  governLater({ status: () => status, submit } as unknown as NodeRuntime, readOptions(options, {})!)
+async function submittedWith(...options: string[]) {
+  const submitted: TransactionIntent[] = []
+  const submit = async (intent: TransactionIntent) => ({ ok: true, value: submitted.push(intent) })
+  scheduleGovernance({ status: () => status, submit } as unknown as NodeRuntime, readOptions(options, {})!)
   await vi.advanceTimersByTimeAsync(10_000)
-  return asked
+  return submitted
 }
 
 it('keeps the block interval on a family change unless --block-interval is given', async () => {
-  expect(await askedWith('--family', 'vision')).toMatchObject([{ kind: 'configure', family: 'vision', blockIntervalMs: 10_000 }])
-  expect(await askedWith('--family', 'vision', '--block-interval', '3000')).toMatchObject([{ family: 'vision', blockIntervalMs: 3000 }])
+  expect(await submittedWith('--family', 'vision')).toMatchObject([{ kind: 'configure', family: 'vision', blockIntervalMs: 10_000 }])
+  expect(await submittedWith('--family', 'vision', '--block-interval', '3000')).toMatchObject([{ family: 'vision', blockIntervalMs: 3000 }])
 })
 
 it('changes only the block interval when --family names the current family, and logs the change', async () => {
-  const [asked] = await askedWith('--family', 'midnight', '--block-interval', '3000')
-  expect(asked).toMatchObject({ family: 'midnight', mode: 'lowestHash', blockIntervalMs: 3000, parameters: { daily: 0 } })
+  const [submitted] = await submittedWith('--family', 'midnight', '--block-interval', '3000')
+  expect(submitted).toMatchObject({ family: 'midnight', mode: 'lowestHash', blockIntervalMs: 3000, parameters: { daily: 0 } })
   expect(log).toHaveBeenCalledWith('The rules of midnight will change. The node status shows the height at which this takes effect.')
 })
 
 it('submits nothing when the room already has the requested settings', async () => {
-  expect(await askedWith('--family', 'midnight')).toEqual([])
-  expect(await askedWith('--family', 'midnight:lowestHash', '--block-interval', '10000')).toEqual([])
+  expect(await submittedWith('--family', 'midnight')).toEqual([])
+  expect(await submittedWith('--family', 'midnight:lowestHash', '--block-interval', '10000')).toEqual([])
 })

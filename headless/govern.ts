@@ -8,66 +8,66 @@ import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from './options'
 
 /** How often to check whether the node is ready to submit the operator's transactions. */
-const GOVERN_EVERY_MS = 2000
+const ELIGIBILITY_POLL_MS = 2000
 
 /** A transaction request with its log messages. The rejection message is followed by the reason. */
-interface OperatorWish {
+interface OperatorRequest {
   intent: TransactionIntent
-  taken: string
-  refused: string
+  acceptedMessage: string
+  rejectedMessage: string
 }
 
-export function governLater(node: NodeRuntime, options: ServerOptions): void {
+export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): void {
   const change = familyChange(node, options)
-  if (change !== null) submitOnce(node, [change])
-  const guests = options.invited.map(({ publicKey, name }): OperatorWish => {
-    return { intent: { kind: 'invite', publicKey, name }, taken: `${name} is invited.`, refused: `${name} is not invited` }
+  if (change !== null) submitWhenEligible(node, [change])
+  const guests = options.invited.map(({ publicKey, name }): OperatorRequest => {
+    return { intent: { kind: 'invite', publicKey, name }, acceptedMessage: `${name} is invited.`, rejectedMessage: `${name} is not invited` }
   })
-  if (guests.length > 0) submitOnce(node, guests)
+  if (guests.length > 0) submitWhenEligible(node, guests)
 }
 
 /**
  * @returns null if no family was requested, or the room already uses it with the requested settings
  */
-function familyChange(node: NodeRuntime, options: ServerOptions): OperatorWish | null {
+function familyChange(node: NodeRuntime, options: ServerOptions): OperatorRequest | null {
   const { family } = options
   if (family === null) return null
-  const { family: ruling, mode, room } = node.status()
-  const stays = family.name === ruling
-  const inForce = stays ? (room.families.find(({ name }) => name === ruling)?.parameters ?? {}) : {}
-  const isPace = options.blockIntervalMs === null || options.blockIntervalMs === room.blockIntervalMs
-  const asItIs =
-    stays && isPace && (family.mode === null || family.mode === mode) && Object.entries(family.parameters).every(([name, value]) => inForce[name] === value)
-  if (asItIs) return null
+  const { family: currentFamily, mode, room } = node.status()
+  const isSameFamily = family.name === currentFamily
+  const currentParameters = isSameFamily ? (room.families.find(({ name }) => name === currentFamily)?.parameters ?? {}) : {}
+  const isSameInterval = options.blockIntervalMs === null || options.blockIntervalMs === room.blockIntervalMs
+  const isUnchanged =
+    isSameFamily && isSameInterval && (family.mode === null || family.mode === mode) && Object.entries(family.parameters).every(([name, value]) => currentParameters[name] === value)
+  if (isUnchanged) return null
   const { slotMs } = firstConfig(options)
   // Keep the current mode unless the operator named a mode or another family.
-  const wanted = family.mode ?? (stays ? mode : null)
+  const targetMode = family.mode ?? (isSameFamily ? mode : null)
   return {
     intent: {
       kind: 'configure',
       family: family.name,
-      ...(wanted === null ? {} : { mode: wanted }),
+      ...(targetMode === null ? {} : { mode: targetMode }),
       blockIntervalMs: options.blockIntervalMs ?? room.blockIntervalMs,
       slotMs,
-      parameters: { ...inForce, ...family.parameters }
+      parameters: { ...currentParameters, ...family.parameters }
     },
-    taken: `${stays ? `The rules of ${ruling} will change` : `The family will change to ${family.name}`}. The node status shows the height at which this takes effect.`,
-    refused: 'The family change was rejected'
+    acceptedMessage: `${isSameFamily ? `The rules of ${currentFamily} will change` : `The family will change to ${family.name}`}. The node status shows the height at which this takes effect.`,
+    rejectedMessage: 'The family change was rejected'
   }
 }
 
-function submitOnce(node: NodeRuntime, wishes: readonly OperatorWish[]): void {
+function submitWhenEligible(node: NodeRuntime, requests: readonly OperatorRequest[]): void {
   const timer = setInterval(() => {
     if (node.status().reasonCode !== 'eligible') return
     clearInterval(timer)
-    void submitAll(node, wishes).catch((error: unknown) => console.error(error))
-  }, GOVERN_EVERY_MS)
+    void submitAll(node, requests).catch((error: unknown) => console.error(error))
+  }, ELIGIBILITY_POLL_MS)
   timer.unref()
 }
 
-async function submitAll(node: NodeRuntime, wishes: readonly OperatorWish[]): Promise<void> {
-  for (const { intent, taken, refused } of wishes) {
+async function submitAll(node: NodeRuntime, requests: readonly OperatorRequest[]): Promise<void> {
+  for (const { intent, acceptedMessage, rejectedMessage } of requests) {
     const result = await node.submit(intent)
-    console.log(result.ok ? taken : `${refused}: ${result.message}`)
+    console.log(result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message}`)
   }
 }

@@ -1,22 +1,22 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { request } from 'node:http'
-import { patience } from '../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../scripts/lib/pace.mjs'
 import { FakeNode, fakeBlock, fakeCheck, fakeMining, fakeSlices, fakeStatus } from './testing/fakeNode'
 import { FrontServer } from './frontServer'
-import { LISTS } from './endpoints'
+import { LIST_NAMES } from './endpoints'
 import { createHttpApi, MAX_TICK_AGE_MS } from './httpApi'
 import { createMetrics } from './metrics'
-import type { HeadlessNode } from './node'
+import type { ServerNode } from './node'
 import { RelayGate } from './relayGate'
 
-let node: HeadlessNode | null
+let node: ServerNode | null
 let fake: FakeNode
 let now = 0
 let base = ''
 let front: FrontServer
 
 beforeAll(async () => {
-  const current = (): HeadlessNode | null => node
+  const current = (): ServerNode | null => node
   const metrics = createMetrics(current, () => 3)
   front = new FrontServer({ files: new Map(), gate: new RelayGate(() => null), handler: createHttpApi({ node: current, metrics, now: () => now }) })
   base = `http://127.0.0.1:${await front.listen('127.0.0.1', 0)}`
@@ -44,7 +44,7 @@ const witnessOf = (id: string) =>
       return answer
     },
     10_000,
-    patience(5000)
+    scaledTimeout(5000)
   )
 
 describe('GET /api', () => {
@@ -59,9 +59,9 @@ describe('GET /api', () => {
   it('returns who may propose the next block and the outcomes of recent claims', async () => {
     const { body } = await get('/api/mining/status')
     expect(body).toEqual({ ...fakeMining, reason: fakeStatus.reason, reasonCode: 'eligible', candidates: fakeSlices.round?.candidates })
-    const demanded = ['next_height', 'current_winner', 'backups', 'my_node_id', 'my_slot', 'eligible', 'sync_state', 'local_height', 'network_height']
+    const requiredFields = ['next_height', 'current_winner', 'backups', 'my_node_id', 'my_slot', 'eligible', 'sync_state', 'local_height', 'network_height']
     expect(Object.keys(body)).toEqual(
-      expect.arrayContaining([...demanded, 'lag_blocks', 'eligible_pool_size', 'ready_peers', 'eligible_streak', 'recent_claims'])
+      expect.arrayContaining([...requiredFields, 'lag_blocks', 'eligible_pool_size', 'ready_peers', 'eligible_streak', 'recent_claims'])
     )
     fake.slicesNow = { ...fakeSlices, round: null }
     fake.miningNow = { ...fakeMining, my_slot: null, network_height: null, sync_state: 'Isolated' }
@@ -102,19 +102,19 @@ describe('GET /api', () => {
   it('serves one witness request at a time and returns 429 while busy', async () => {
     const slow = new FakeNode()
     const { witness } = slow
-    let go = (): void => undefined
+    let release = (): void => undefined
     slow.witness = async id => {
-      await new Promise<void>(resolve => (go = resolve))
+      await new Promise<void>(resolve => (release = resolve))
       return witness(id)
     }
     node = slow
     const first = get('/api/witness/10')
-    await vi.waitFor(async () => expect((await get('/api/witness/10')).status).toBe(429), patience(5000))
-    const refused = await get('/api/witness/10')
-    expect([refused.body.code, refused.headers.get('retry-after')]).toEqual(['busy', '1'])
+    await vi.waitFor(async () => expect((await get('/api/witness/10')).status).toBe(429), scaledTimeout(5000))
+    const rejected = await get('/api/witness/10')
+    expect([rejected.body.code, rejected.headers.get('retry-after')]).toEqual(['busy', '1'])
     expect((await get('/api/witness/nonsense')).status).toBe(400)
     expect((await get('/api/status')).status, 'other endpoints still respond').toBe(200)
-    go()
+    release()
     expect((await first).status).toBe(200)
     node = fake
     await vi.waitFor(async () => expect((await get('/api/witness/10')).status).toBe(200), { timeout: 20_000 })
@@ -143,7 +143,7 @@ describe('GET /api', () => {
     expect([block.mock.lastCall, witness.mock.lastCall]).toEqual([[10], [9]])
   })
 
-  it.each(LISTS)('lists %s page by page', async name => {
+  it.each(LIST_NAMES)('lists %s page by page', async name => {
     expect((await get(`/api/${name}`)).body).toEqual({ items: [{ name, after: null }], total: 2, next: 'b' })
     expect((await get(`/api/${name}?after=b`)).body).toEqual({ items: [{ name, after: 'b' }], total: 2, next: null })
   })
@@ -154,9 +154,9 @@ describe('GET /api', () => {
     ['', 400, { code: 'bad-hex' }],
     ['{"a":1}', 400, { code: 'bad-hex' }],
     ['ab'.repeat(20_000), 413, { code: 'body-too-large' }]
-  ])('accepts a signed transaction or returns the reason for rejecting it: %.12s', async (body, status, said) => {
+  ])('accepts a signed transaction or returns the reason for rejecting it: %.12s', async (body, status, expected) => {
     const answer = await fetch(`${base}/api/transactions`, { method: 'POST', body })
-    expect([answer.status, await answer.json()]).toEqual([status, expect.objectContaining(said)])
+    expect([answer.status, await answer.json()]).toEqual([status, expect.objectContaining(expected)])
   })
 
   it.each(['/api', '/api/', '/api/nothing', '/api/status/', '/api/blocks/1/2'])('returns 404 for %s', async path => {

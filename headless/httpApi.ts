@@ -9,10 +9,10 @@ import type { Candidate, Hex, ListName, MiningStatus, ReasonCode } from '../src/
 import { fromHex } from '../src/core/bytes'
 import { relayMultiaddr, requestedAddress } from './address'
 import type { ClassService } from './classService'
-import { CLASS_PATH, ENDPOINTS, LISTS } from './endpoints'
+import { CLASS_PATH, ENDPOINTS, LIST_NAMES } from './endpoints'
 import type { Handler } from './frontServer'
-import type { HeadlessNode } from './node'
-import { requestBody } from './requestBody'
+import type { ServerNode } from './node'
+import { readRequestBody } from './requestBody'
 import { send, sendError, sendJson } from './responses'
 import { streamSpace, wantsEvents } from './spaceStream'
 
@@ -26,12 +26,12 @@ export const MAX_TICK_AGE_MS = 10_000
  * Verifying a block from its witness blocks the main thread for a time that grows with its
  * signatures. Further witness requests are then rejected for this multiple of that time.
  */
-const WITNESS_PAUSE = 4
+const WITNESS_COOLDOWN_FACTOR = 4
 /** A witness request that finishes faster than this causes no cooldown. */
-const BRIEF_MS = 10
+const MIN_COOLDOWN_WORK_MS = 10
 
 /** Allows any origin to read the API, which exposes only data that is public on the network. */
-const OPEN: OutgoingHttpHeaders = { 'access-control-allow-origin': '*' }
+const CORS_HEADERS: OutgoingHttpHeaders = { 'access-control-allow-origin': '*' }
 
 /**
  * Response of `GET /api/mining/status`: why this node may or may not propose a block, and the
@@ -63,7 +63,7 @@ export interface WitnessAnswer {
 
 export interface HttpApiInit {
   /** Returns null until the node has started. */
-  node: () => HeadlessNode | null
+  node: () => ServerNode | null
   metrics: Registry
   /** Returns the current Unix time in milliseconds. */
   now: () => number
@@ -71,10 +71,10 @@ export interface HttpApiInit {
   classroom?: ClassService
 }
 
-type Route = (context: { request: IncomingMessage; response: ServerResponse; node: HeadlessNode; parameter: string; desk: WitnessDesk }) => void | Promise<void>
+type Route = (context: { request: IncomingMessage; response: ServerResponse; node: ServerNode; parameter: string; limiter: WitnessRateLimiter }) => void | Promise<void>
 
 /** Prevents a stream of witness requests from stalling the room. */
-interface WitnessDesk {
+interface WitnessRateLimiter {
   /**
    * The `performance.now()` time from which the next request is accepted. Infinity while a request
    * is running.
@@ -84,7 +84,7 @@ interface WitnessDesk {
 
 /** Creates the handler for /api/…, /metrics and /healthz. */
 export function createHttpApi(init: HttpApiInit): Handler {
-  const desk: WitnessDesk = { freeAt: 0 }
+  const limiter: WitnessRateLimiter = { freeAt: 0 }
   return async (request, response, path) => {
     if (path === '/healthz') return health(init, request, response)
     if (path === '/metrics') {
@@ -93,7 +93,7 @@ export function createHttpApi(init: HttpApiInit): Handler {
     }
     if (path !== '/api' && !path.startsWith('/api/')) return false
     const isClass = init.classroom !== undefined && (path === CLASS_PATH || path === `${CLASS_PATH}/past`)
-    const route = request.method === 'POST' ? handIn : ROUTES[path]
+    const route = request.method === 'POST' ? submitTransaction : ROUTES[path]
     const block = /^\/api\/blocks\/([^/]*)$/.exec(path)
     const proof = /^\/api\/proof\/([\w/]+)$/.exec(path)
     const witness = /^\/api\/witness\/([^/]*)$/.exec(path)
@@ -107,17 +107,17 @@ export function createHttpApi(init: HttpApiInit): Handler {
           code: 'no-such-endpoint',
           message: `Unknown endpoint. The API has ${API_PATHS.join(', ')}.`
         },
-        OPEN
+        CORS_HEADERS
       )
     } else if (node === null) {
-      sendError(request, response, 503, { code: 'starting', message: 'The node is still starting. Try again in a second.' }, { ...OPEN, 'retry-after': '1' })
+      sendError(request, response, 503, { code: 'starting', message: 'The node is still starting. Try again in a second.' }, { ...CORS_HEADERS, 'retry-after': '1' })
     } else if (isClass) await init.classroom!.answer(request, response, path, node)
     else {
       await (route ?? (proof ? proofFile : witness ? blockWitness : blockDetail))({
         request,
         response,
         node,
-        desk,
+        limiter,
         parameter: (block ?? proof ?? witness)?.[1] ?? ''
       })
     }
@@ -134,12 +134,12 @@ const BAD_BLOCK_ID = {
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))
 
 /** Creates a route that returns one page of a list. The `?after=` cursor selects the next page. */
-const listOf =
+const listRoute =
   (name: ListName): Route =>
   async ({ request, response, node }) => {
     const found = await node.list(name, new URLSearchParams(request.url!.split('?')[1]).get('after'))
-    if (!found.ok) return sendError(request, response, 400, found, OPEN)
-    sendJson(request, response, 200, found.value, OPEN)
+    if (!found.ok) return sendError(request, response, 400, found, CORS_HEADERS)
+    sendJson(request, response, 200, found.value, CORS_HEADERS)
   }
 
 /**
@@ -149,22 +149,22 @@ const listOf =
 const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 2
 
 /** `POST /api/transactions`: submits a signed, hex-encoded transaction. */
-const handIn: Route = async ({ request, response, node }) => {
-  const text = await requestBody(request, MAX_TRANSACTION_DIGITS)
+const submitTransaction: Route = async ({ request, response, node }) => {
+  const text = await readRequestBody(request, MAX_TRANSACTION_DIGITS)
   if (text === null)
-    return sendError(request, response, 413, { code: 'body-too-large', message: 'The request body is larger than any valid transaction.' }, { ...OPEN, connection: 'close' })
+    return sendError(request, response, 413, { code: 'body-too-large', message: 'The request body is larger than any valid transaction.' }, { ...CORS_HEADERS, connection: 'close' })
   const bytes = fromHex(text.trim())
   if (bytes === null || bytes.length === 0)
-    return sendError(request, response, 400, { code: 'bad-hex', message: 'The body must contain only a signed transaction, encoded as hex digits.' }, OPEN)
-  const taken = await node.handIn(bytes)
-  if (!taken.ok) return sendError(request, response, 400, taken, OPEN)
-  sendJson(request, response, 202, taken.value, OPEN)
+    return sendError(request, response, 400, { code: 'bad-hex', message: 'The body must contain only a signed transaction, encoded as hex digits.' }, CORS_HEADERS)
+  const result = await node.handIn(bytes)
+  if (!result.ok) return sendError(request, response, 400, result, CORS_HEADERS)
+  sendJson(request, response, 202, result.value, CORS_HEADERS)
 }
 
 const ROUTES: Readonly<Record<string, Route>> = {
-  ...Object.fromEntries(LISTS.map(name => [`/api/${name}`, listOf(name)])),
-  '/api/status': ({ request, response, node }) => sendJson(request, response, 200, node.status(), OPEN),
-  '/api/mining/status': ({ request, response, node }) => sendJson(request, response, 200, miningStatus(node), OPEN),
+  ...Object.fromEntries(LIST_NAMES.map(name => [`/api/${name}`, listRoute(name)])),
+  '/api/status': ({ request, response, node }) => sendJson(request, response, 200, node.status(), CORS_HEADERS),
+  '/api/mining/status': ({ request, response, node }) => sendJson(request, response, 200, miningStatus(node), CORS_HEADERS),
   '/api/space': async ({ request, response, node }) => {
     if (wantsEvents(request)) {
       if (streamSpace(response, node)) return
@@ -173,22 +173,22 @@ const ROUTES: Readonly<Record<string, Route>> = {
         response,
         503,
         { code: 'too-many-listeners', message: 'Too many event streams are open. Send the request without text/event-stream.' },
-        OPEN
+        CORS_HEADERS
       )
     }
     const found = await node.space(null)
-    if (!found.ok) return sendError(request, response, 404, found, OPEN)
-    sendJson(request, response, 200, found.value, OPEN)
+    if (!found.ok) return sendError(request, response, 404, found, CORS_HEADERS)
+    sendJson(request, response, 200, found.value, CORS_HEADERS)
   },
   '/api/bootstrap': ({ request, response, node }) => bootstrap(request, response, node)
 }
 
-function miningStatus(node: HeadlessNode): MiningAnswer {
+function miningStatus(node: ServerNode): MiningAnswer {
   const { reason, reasonCode } = node.status()
   return { ...node.mining(), reason, reasonCode, candidates: node.slices().round?.candidates ?? [] }
 }
 
-function bootstrap(request: IncomingMessage, response: ServerResponse, node: HeadlessNode): void {
+function bootstrap(request: IncomingMessage, response: ServerResponse, node: ServerNode): void {
   const address = requestedAddress(request.headers)
   if (address === null) {
     return sendError(
@@ -196,23 +196,23 @@ function bootstrap(request: IncomingMessage, response: ServerResponse, node: Hea
       response,
       400,
       { code: 'bad-host', message: 'The Host header is not a valid host and port, so the relay address cannot be derived from it.' },
-      OPEN
+      CORS_HEADERS
     )
   }
   const { peerId, room, version } = node.status()
   const genesis = Buffer.from(node.genesisBytes).toString('hex')
   const answer: Bootstrap = { networkId: node.networkId, genesis, relays: [relayMultiaddr(address, peerId)], version, rules: room.rules }
-  sendJson(request, response, 200, answer, OPEN)
+  sendJson(request, response, 200, answer, CORS_HEADERS)
 }
 
 const blockDetail: Route = async ({ request, response, node, parameter }) => {
   const id = blockId(parameter, node.status().finalHeight)
   if (id === null) {
-    return sendError(request, response, 400, BAD_BLOCK_ID, OPEN)
+    return sendError(request, response, 400, BAD_BLOCK_ID, CORS_HEADERS)
   }
   const found = await node.block(id)
-  if (!found.ok) return sendError(request, response, 404, found, OPEN)
-  sendJson(request, response, 200, found.value, OPEN)
+  if (!found.ok) return sendError(request, response, 404, found, CORS_HEADERS)
+  sendJson(request, response, 200, found.value, CORS_HEADERS)
 }
 
 /**
@@ -223,40 +223,40 @@ const proofFile: Route = async ({ request, response, node, parameter }) => {
   // Use local data only, so that an anonymous request cannot put load on the room's peers, which
   // may be phones.
   const found = await node.prove(parameter, false)
-  if (!found.ok) return sendError(request, response, found.code === 'bad-subject' ? 400 : 404, found, OPEN)
-  send(request, response, 200, { ...OPEN, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' }, found.value)
+  if (!found.ok) return sendError(request, response, found.code === 'bad-subject' ? 400 : 404, found, CORS_HEADERS)
+  send(request, response, 200, { ...CORS_HEADERS, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' }, found.value)
 }
 
 /**
  * `GET /api/witness/<height or hash>`: returns the result of verifying a block without its state,
  * and the witness with which the client can repeat that (docs/LIGHT.md).
  */
-const blockWitness: Route = async ({ request, response, node, parameter, desk }) => {
+const blockWitness: Route = async ({ request, response, node, parameter, limiter }) => {
   // Verification needs the next block, which holds the expected result, so `final` means the block
   // below the final one.
   const id = blockId(parameter, Math.max(0, node.status().finalHeight - 1))
-  if (id === null) return sendError(request, response, 400, BAD_BLOCK_ID, OPEN)
-  const begun = performance.now()
-  if (begun < desk.freeAt) {
+  if (id === null) return sendError(request, response, 400, BAD_BLOCK_ID, CORS_HEADERS)
+  const startedAt = performance.now()
+  if (startedAt < limiter.freeAt) {
     // The duration of a running request is unknown, so suggest one second.
-    const seconds = desk.freeAt === Infinity ? 1 : Math.ceil((desk.freeAt - begun) / 1000)
+    const seconds = limiter.freeAt === Infinity ? 1 : Math.ceil((limiter.freeAt - startedAt) / 1000)
     return sendError(
       request,
       response,
       429,
       { code: 'busy', message: `The server verifies one block at a time, so that the room is not slowed down. Try again in ${seconds} s.` },
-      { ...OPEN, 'retry-after': String(seconds) }
+      { ...CORS_HEADERS, 'retry-after': String(seconds) }
     )
   }
-  desk.freeAt = Infinity
+  limiter.freeAt = Infinity
   const found = await node.witness(id).finally(() => {
     const now = performance.now()
-    desk.freeAt = now - begun < BRIEF_MS ? 0 : now + WITNESS_PAUSE * (now - begun)
+    limiter.freeAt = now - startedAt < MIN_COOLDOWN_WORK_MS ? 0 : now + WITNESS_COOLDOWN_FACTOR * (now - startedAt)
   })
-  if (!found.ok) return sendError(request, response, 404, found, OPEN)
+  if (!found.ok) return sendError(request, response, 404, found, CORS_HEADERS)
   const { check, bytes } = found.value
   const answer: WitnessAnswer = { networkId: node.networkId, check, witness: Buffer.from(bytes).toString('hex') }
-  sendJson(request, response, 200, answer, OPEN)
+  sendJson(request, response, 200, answer, CORS_HEADERS)
 }
 
 /**
@@ -276,13 +276,13 @@ function blockId(text: string, newest: number): number | string | null {
  * room also gets 200, because restarting the server would not bring its validators back.
  */
 function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage, response: ServerResponse): true {
-  const present = node()
-  const age = present ? now() - present.lastTickAt : 0
-  if (present === null) sendError(request, response, 503, { code: 'starting', message: 'The node is still starting.' })
-  else if (age > MAX_TICK_AGE_MS && classroom?.isResting !== true)
+  const currentNode = node()
+  const age = currentNode ? now() - currentNode.lastTickAt : 0
+  if (currentNode === null) sendError(request, response, 503, { code: 'starting', message: 'The node is still starting.' })
+  else if (age > MAX_TICK_AGE_MS && classroom?.isSuspended !== true)
     sendError(request, response, 503, { code: 'stalled', message: `The node has not ticked for ${Math.round(age / 1000)} s. Restart the server.` })
   else {
-    const { height, finalHeight, paused } = present.status()
+    const { height, finalHeight, paused } = currentNode.status()
     sendJson(request, response, 200, { ok: true, height, finalHeight, paused: paused !== null })
   }
   return true

@@ -3,11 +3,11 @@
  * join a room as a peer.
  */
 import type { Result, TransactionIntent } from '../src/bridge/api'
-import type { SpaceView, SpaceWish } from '../src/bridge/space'
+import type { SpaceView, SpaceCommand } from '../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../src/bridge/views'
 import type { Newcomer, Unsigned } from './signTransaction'
 
-export type { BlockDetail, Newcomer, Result, SpaceView, SpaceWish, Status, TransactionIntent, Unsigned, Update }
+export type { BlockDetail, Newcomer, Result, SpaceView, SpaceCommand, SpaceCommand as SpaceWish, Status, TransactionIntent, Unsigned, Update }
 
 export interface NodeOptions {
   /**
@@ -45,7 +45,7 @@ export interface RunningNode {
    * Returns the node's plots, which are stored in the `data` folder, after running the optional
    * command. `{ kind: 'make', bytes }` creates a plot.
    */
-  space(wish?: SpaceWish): Promise<Result<SpaceView>>
+  space(command?: SpaceCommand): Promise<Result<SpaceView>>
   /**
    * Calls `listener` with the full state first, and then with changes at most ten times per second.
    * @returns a function that unsubscribes
@@ -72,18 +72,18 @@ export async function startNode({ join, name, data, agent }: NodeOptions): Promi
     status: () => node.status(),
     until: condition =>
       new Promise((resolve, reject) => {
-        const end = subscribe(() => {
+        const unsubscribe = subscribe(() => {
           const status = node.status()
           if (!condition(status)) return
           // Defer the call, because the first update may arrive before `subscribe` has returned.
-          queueMicrotask(() => end())
+          queueMicrotask(() => unsubscribe())
           resolve(status)
         })
         stopped.signal.addEventListener('abort', () => reject(new Error('The node has stopped.')), { once: true })
       }),
     block: heightOrHash => node.block(heightOrHash),
     submit: intent => node.submit(intent),
-    space: wish => node.space(wish ?? null),
+    space: command => node.space(command ?? null),
     subscribe,
     stop: async () => {
       stopped.abort()

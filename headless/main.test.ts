@@ -10,10 +10,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { patience } from '../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../scripts/lib/pace.mjs'
 import { toHex } from '../src/core/bytes'
 import { signerAt } from '../src/core/testing/network'
-import { freePort } from '../src/platform/headless/freePort'
+import { findFreePort } from '../src/platform/headless/freePort'
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url))
 let data = ''
@@ -31,7 +31,7 @@ function runMain(env: Record<string, string>, args: string[] = []): Promise<{ co
 }
 
 /** Asserts that the error is a single line without a stack trace or other internals. */
-function expectOneSentence(err: string): void {
+function expectOneLineError(err: string): void {
   expect(err.trim().split('\n')).toHaveLength(1)
   expect(err).not.toMatch(/\bat .*:\d+|Error:|node:/)
 }
@@ -45,7 +45,7 @@ describe('npm start: command line and errors', () => {
   ])('reports %s in one line and exits with code 1', async (_, env, message) => {
     const { code, out, err } = await runMain(env)
     expect(err).toMatch(message)
-    expectOneSentence(err)
+    expectOneLineError(err)
     expect([code, out]).toEqual([1, ''])
   })
 
@@ -55,7 +55,7 @@ describe('npm start: command line and errors', () => {
     const { code, err } = await runMain({ PORT: String((other.address() as AddressInfo).port) })
     await new Promise(resolve => other.close(resolve))
     expect(err).toMatch(/taken by another program.*PORT=/)
-    expectOneSentence(err)
+    expectOneLineError(err)
     expect(code).toBe(1)
   })
 
@@ -70,30 +70,30 @@ describe('npm start: command line and errors', () => {
 })
 
 describe('npm start with --invite', () => {
-  it('invites guests into a room whose authority is the server', { tags: 'slow', timeout: patience(60_000) }, async () => {
-    const port = await freePort()
+  it('invites guests into a room whose authority is the server', { tags: 'slow', timeout: scaledTimeout(60_000) }, async () => {
+    const port = await findFreePort()
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-guests-'))
     const ada = toHex(signerAt(1).publicKey)
     const args = ['--membership', 'invited', '--invite', `${ada}=Ada`, '--data', folder, '--port', String(port), '--block-interval', '500']
     const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], { env: { ...process.env, HOST: '127.0.0.1' } })
-    let said = ''
-    const told = new Promise<void>((resolve, reject) => {
-      child.once('exit', () => reject(new Error(`The server exited early: ${said}`)))
+    let output = ''
+    const invitationLogged = new Promise<void>((resolve, reject) => {
+      child.once('exit', () => reject(new Error(`The server exited early: ${output}`)))
       for (const stream of [child.stdout, child.stderr])
         stream.on('data', (chunk: Buffer) => {
-          said += chunk.toString()
-          if (/Ada is (not )?invited/.test(said)) resolve()
+          output += chunk.toString()
+          if (/Ada is (not )?invited/.test(output)) resolve()
         })
     })
     try {
-      await told
-      expect(said).toContain('Ada is invited.')
+      await invitationLogged
+      expect(output).toContain('Ada is invited.')
       // In an invited room, only the server and its guests have an agent record that can be proved.
       while ((await fetch(`http://127.0.0.1:${port}/api/proof/agent/${ada}`)).status !== 200) await new Promise(resolve => setTimeout(resolve, 100))
     } finally {
-      const gone = new Promise(resolve => child.once('close', resolve))
+      const closed = new Promise(resolve => child.once('close', resolve))
       child.kill('SIGTERM')
-      await gone
+      await closed
       await rm(folder, { recursive: true, force: true })
     }
   })

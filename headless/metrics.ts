@@ -3,7 +3,7 @@
  * scrape.
  */
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
-import type { HeadlessNode } from './node'
+import type { ServerNode } from './node'
 
 /**
  * Maximum number of values per label. There are only a few reasons and counter names, so this
@@ -20,50 +20,50 @@ const DELIVERY_HELP = {
 }
 
 /** The parts of a node from which metrics are read. */
-type Read = Pick<HeadlessNode, 'status' | 'slices' | 'mining' | 'counters'>
+type MetricsSource = Pick<ServerNode, 'status' | 'slices' | 'mining' | 'counters'>
 
 /**
  * Caches the node's views for the current turn of the event loop. A scrape reads about thirty
  * values, and the node should derive each view only once for them.
  */
-function ofOneMoment(node: () => HeadlessNode | null): () => Read | null {
-  let seen: Read | null = null
+function cachePerScrape(node: () => ServerNode | null): () => MetricsSource | null {
+  let seen: MetricsSource | null = null
   const once = <T>(read: () => T): (() => T) => {
-    let kept: { value: T } | null = null
-    return () => (kept ??= { value: read() }).value
+    let cached: { value: T } | null = null
+    return () => (cached ??= { value: read() }).value
   }
   return () => {
-    const present = node()
-    if (present === null || seen !== null) return present && seen
+    const currentNode = node()
+    if (currentNode === null || seen !== null) return currentNode && seen
     setImmediate(() => {
       seen = null
     })
     return (seen = {
-      status: once(() => present.status()),
-      slices: once(() => present.slices()),
-      mining: once(() => present.mining()),
-      counters: present.counters
+      status: once(() => currentNode.status()),
+      slices: once(() => currentNode.slices()),
+      mining: once(() => currentNode.mining()),
+      counters: currentNode.counters
     })
   }
 }
 
 /** @param relaySockets returns the number of WebSockets that are open through the relay gate */
-export function createMetrics(running: () => HeadlessNode | null, relaySockets: () => number): Registry {
-  const node = ofOneMoment(running)
+export function createMetrics(running: () => ServerNode | null, relaySockets: () => number): Registry {
+  const node = cachePerScrape(running)
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
-  const gauge = (name: string, help: string, read: (node: Read) => number): void => {
+  const gauge = (name: string, help: string, read: (node: MetricsSource) => number): void => {
     new Gauge({
       name: `quorumble_${name}`,
       help,
       registers: [registry],
       collect() {
-        const present = node()
-        if (present) this.set(read(present))
+        const currentNode = node()
+        if (currentNode) this.set(read(currentNode))
       }
     })
   }
-  const byLabel = (name: string, help: string, label: string, read: (node: Read) => Record<string, number>): void => {
+  const labelledGauge = (name: string, help: string, label: string, read: (node: MetricsSource) => Record<string, number>): void => {
     new Gauge({
       name: `quorumble_${name}`,
       help,
@@ -71,8 +71,8 @@ export function createMetrics(running: () => HeadlessNode | null, relaySockets: 
       registers: [registry],
       collect() {
         this.reset()
-        const present = node()
-        for (const [key, value] of Object.entries(present ? read(present) : {}).slice(0, MAX_SERIES)) this.set({ [label]: key }, value)
+        const currentNode = node()
+        for (const [key, value] of Object.entries(currentNode ? read(currentNode) : {}).slice(0, MAX_SERIES)) this.set({ [label]: key }, value)
       }
     })
   }
@@ -101,23 +101,23 @@ export function createMetrics(running: () => HeadlessNode | null, relaySockets: 
   gauge('validator_weight_present', 'Weight of the validators that were seen in recent rounds.', n => n.status().quorum.present)
   gauge('stored_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
   gauge('worst_tick_gap_ms', 'Longest gap between two ticks in the last minute, in milliseconds.', n => n.slices().info.worstGapMs)
-  byLabel('signatures', 'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).', 'verdict', n => ({
+  labelledGauge('signatures', 'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).', 'verdict', n => ({
     ...n.slices().info.signatures
   }))
-  byLabel('peers', 'Peers by transport.', 'transport', n => countBy(n.status().peers.map(peer => peer.transport)))
-  byLabel('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
+  labelledGauge('peers', 'Peers by transport.', 'transport', n => countBy(n.status().peers.map(peer => peer.transport)))
+  labelledGauge('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
     Object.fromEntries((n.slices().round?.candidates ?? []).map(candidate => [candidate.rank, candidate.votes]))
   )
-  byLabel('messages_by_verdict', 'Messages from peers since the start, by verdict.', 'verdict', n => {
+  labelledGauge('messages_by_verdict', 'Messages from peers since the start, by verdict.', 'verdict', n => {
     const { accept, ignore, reject } = n.slices().info.verdicts
     return { accept, ignore, reject }
   })
-  byLabel('messages_refused_by_reason', 'Messages not accepted since the start, by reason.', 'reason', n => n.slices().info.verdicts.reasons)
+  labelledGauge('messages_refused_by_reason', 'Messages not accepted since the start, by reason.', 'reason', n => n.slices().info.verdicts.reasons)
   for (const count of ['messages', 'sent', 'failed', 'unheard'] as const)
-    byLabel(`deliveries_${count}`, DELIVERY_HELP[count], 'topic', n =>
+    labelledGauge(`deliveries_${count}`, DELIVERY_HELP[count], 'topic', n =>
       Object.fromEntries(Object.entries(n.slices().info.deliveries).map(([topic, of]) => [topic, of[count]]))
     )
-  byLabel('events', 'Node events since the start, by name.', 'event', n => ({ ...n.counters }))
+  labelledGauge('events', 'Node events since the start, by name.', 'event', n => ({ ...n.counters }))
   gauge('mining_eligible_nodes', 'Agents that are eligible to propose at the next height.', n => n.mining().eligible_pool_size)
   gauge('mining_my_slot', 'Rank of this node at the next height: 0 for the winner, k for backup k, -1 if unranked.', n => n.mining().my_slot ?? -1)
   gauge('mining_claims_total', 'Turns that this node has claimed since the start.', n => n.mining().claims_total)
@@ -138,7 +138,7 @@ export function createMetrics(running: () => HeadlessNode | null, relaySockets: 
  * Registers the histogram of winning slots. The node holds cumulative counts, so each scrape
  * observes only the increase since the previous one.
  */
-function slotHistogram(registry: Registry, node: () => Read | null): void {
+function slotHistogram(registry: Registry, node: () => MetricsSource | null): void {
   const observed: number[] = []
   new Histogram({
     name: 'quorumble_mining_slot_distribution',

@@ -1,7 +1,7 @@
 /** Parses the command line of `quorumble mine`. */
 import { parseArgs } from 'node:util'
 import type { ScanName } from '../src/bridge/space'
-import { SCANS } from '../src/node/plots/samplingOf'
+import { SCAN_MODES } from '../src/node/plots/samplingOf'
 import { readPlot, StartError } from './options'
 
 export const MINE_HELP = `Runs a miner without a browser. It stores plots on disk and uses them to propose blocks in proof-of-space rooms.
@@ -34,9 +34,9 @@ export function readMineOptions(args: readonly string[]): MineOptions | null {
 }
 
 function readScan(text: string): ScanName {
-  const how = SCANS.find(name => name === text)
-  if (how === undefined) throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCANS.join(', ')}.`)
-  return how
+  const scan = SCAN_MODES.find(name => name === text)
+  if (scan === undefined) throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCAN_MODES.join(', ')}.`)
+  return scan
 }
 
 function readArgs(args: readonly string[]) {

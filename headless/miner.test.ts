@@ -7,21 +7,21 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { mine, missingPlots, numbersOf, serversOf } from './miner'
+import { mine, missingPlotWarnings, formatStats, serverUrls } from './miner'
 import { openNode } from './openNode'
 import { readOptions } from './options'
 import { findSharedRoom } from './rooms'
 import { startServer } from './server'
 
 let folder = ''
-const ending: (() => Promise<unknown>)[] = []
-const said: string[] = []
+const cleanups: (() => Promise<unknown>)[] = []
+const output: string[] = []
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorumble-miner-'))
-  for (const way of ['log', 'error'] as const) vi.spyOn(console, way).mockImplementation(text => void said.push(String(text)))
+  for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation(text => void output.push(String(text)))
 })
 afterAll(async () => {
-  for (const end of ending.reverse()) await end()
+  for (const end of cleanups.reverse()) await end()
   vi.restoreAllMocks()
   await rm(folder, { recursive: true, force: true })
 })
@@ -29,7 +29,7 @@ afterAll(async () => {
 async function serve(name, ...args) {
   const options = readOptions(['--data', join(folder, name), ...args], {})
   const server = await startServer({ ...options, port: 0 }, openNode, join(folder, 'no page'))
-  ending.push(() => server.stop())
+  cleanups.push(() => server.stop())
   return { address: `127.0.0.1:${server.port}`, server }
 }
 
@@ -42,7 +42,7 @@ async function until(read, accept) {
 }
 
 it('parses a comma-separated list of servers', () => {
-  expect(serversOf({ nodeAddress: '10.0.0.1, ::1,relay.example:81', nodePort: 8080 })).toEqual([
+  expect(serverUrls({ nodeAddress: '10.0.0.1, ::1,relay.example:81', nodePort: 8080 })).toEqual([
     'http://10.0.0.1:8080',
     'http://[::1]:8080',
     'http://relay.example:81'
@@ -52,17 +52,17 @@ it('parses a comma-separated list of servers', () => {
 it('warns about plots that are missing since the last start, and about having no plot', async () => {
   const list = join(folder, 'known.json')
   await writeFile(list, JSON.stringify({ plots: [{ name: 'a.plot' }, { name: 'b.plot' }] }))
-  expect(await missingPlots(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
+  expect(await missingPlotWarnings(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
     'Plots missing since the last start: b.plot. Restore them, or create new ones with --plot.'
   ])
-  expect(await missingPlots(join(folder, 'no list'), { plots: [] }, false)).toEqual([expect.stringMatching(/^No plot was found, .* --plot 64\.$/)])
-  expect(await missingPlots(join(folder, 'no list'), { plots: [] }, true), 'a plot is about to be created').toEqual([])
+  expect(await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, false)).toEqual([expect.stringMatching(/^No plot was found, .* --plot 64\.$/)])
+  expect(await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, true), 'a plot is about to be created').toEqual([])
 })
 
 it('formats statistics only when performance monitoring is enabled', () => {
   const view = { challenges: 9, answers: 8, late: 1, share: 0.25 }
-  expect(numbersOf({ enablePerformanceMonitoring: true }, view, 2)).toBe('9 challenges, 8 answered, 1 too late, 2 blocks sent; 25.0 % of the space.')
-  expect(numbersOf({ enablePerformanceMonitoring: false }, view, 2)).toBeNull()
+  expect(formatStats({ enablePerformanceMonitoring: true }, view, 2)).toBe('9 challenges, 8 answered, 1 too late, 2 blocks sent; 25.0 % of the space.')
+  expect(formatStats({ enablePerformanceMonitoring: false }, view, 2)).toBeNull()
 })
 
 it(
@@ -83,7 +83,7 @@ it(
     }
     await writeFile(file, JSON.stringify(settings))
     const miner = await mine({ file, plotBytes: 1 << 20, scan: 'adaptive' })
-    ending.push(() => miner.stop())
+    cleanups.push(() => miner.stop())
     const space = async () => (await miner.node.space(null)).value
     await until(space, ({ plots, answers }) => plots[0]?.registeredAt !== null && plots[0]?.state === 'whole' && answers > 0)
     await second.server.stop()
@@ -111,10 +111,10 @@ it(
     await until(space, ({ threads }) => threads === 2)
     await Promise.all([miner.stop(), miner.stop()])
     await miner.stop()
-    for (const words of ['is mining in room', 'Settings reloaded'])
+    for (const expected of ['is mining in room', 'Settings reloaded'])
       expect(
-        said.some(text => text.includes(words)),
-        words
+        output.some(text => text.includes(expected)),
+        expected
       ).toBe(true)
     const log = miner.node.log.lines().flatMap(({ scope, text }) => (scope === 'mining' ? [text] : []))
     expect(log).toContain('Registers its plot of 32768 leaves.')
@@ -122,7 +122,7 @@ it(
     // After a restart, the miner has the same plot and key and connects through the remaining
     // server.
     const again = await mine({ file, plotBytes: null, scan: 'whole' })
-    ending.push(() => again.stop())
+    cleanups.push(() => again.stop())
     expect((await again.node.space(null)).value.plots).toMatchObject([{ state: 'whole', leaves: 1 << 15 }])
     expect(again.node.status().publicKey).toBe(miner.node.status().publicKey)
   },

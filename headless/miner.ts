@@ -12,29 +12,29 @@ import type { MinerSettings } from './minerSettings'
 import { StartError } from './options'
 import { openPeer } from './peer'
 import type { Peer } from './peer'
-import { keepPlot } from './plotThread'
+import { ensurePlots } from './plotThread'
 import { findSharedRoom } from './rooms'
 import { newKey } from './signTransaction'
-import { textIn, textOf } from './textFile'
+import { readOptionalTextFile, readTextFile } from './textFile'
 
 /** How often the miner polls its plots and settings file, and how often it logs statistics. */
-const LOOK_MS = 2_000
-const NUMBERS_MS = 60_000
+const POLL_INTERVAL_MS = 2_000
+const STATS_INTERVAL_MS = 60_000
 /** Upper limit on the delay between connection attempts. */
-const MAX_WAIT_MS = 300_000
+const MAX_RETRY_DELAY_MS = 300_000
 /**
  * Each retry delay is shortened at random by up to this percentage, so that many miners do not
  * reconnect simultaneously.
  */
 const JITTER_PERCENT = 20
 
-const settingsIn = async (file: string): Promise<MinerSettings> => readMinerSettings(await textOf(file), file)
+const loadSettings = async (file: string): Promise<MinerSettings> => readMinerSettings(await readTextFile(file), file)
 
 /**
  * Retries `attempt` after a StartError, with exponential backoff and jitter.
  * @throws StartError if the last attempt fails
  */
-export async function untilReached<T>(
+export async function retryWithBackoff<T>(
   attempt: () => Promise<T>,
   { connectionRetryIntervalSeconds, maxConnectionRetries }: MinerSettings,
   pause = sleep
@@ -44,7 +44,7 @@ export async function untilReached<T>(
       return await attempt()
     } catch (error) {
       if (!(error instanceof StartError) || failures >= maxConnectionRetries) throw error
-      const wait = Math.min(MAX_WAIT_MS, connectionRetryIntervalSeconds * 1000 * 2 ** failures)
+      const wait = Math.min(MAX_RETRY_DELAY_MS, connectionRetryIntervalSeconds * 1000 * 2 ** failures)
       const ms = Math.round(wait * (1 - randomInt(JITTER_PERCENT) / 100))
       console.error(`${error.message} Trying again in ${Math.round(ms / 1000)} s (${failures + 1} of ${maxConnectionRetries}).`)
       await pause(ms)
@@ -57,22 +57,22 @@ const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoExc
 const sleep = (ms: number): Promise<void> => new Promise(done => setTimeout(done, ms))
 
 /** Returns the text of the miner's key file, and creates the file on the first start. */
-async function keyIn(path: string, networkId: string): Promise<string> {
-  const kept = await textIn(path)
-  if (kept !== null) return kept
-  const made = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
-  if (!made.ok) throw new StartError(made.message)
-  await writeFile(path, made.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
+async function loadOrCreateKey(path: string, networkId: string): Promise<string> {
+  const existing = await readOptionalTextFile(path)
+  if (existing !== null) return existing
+  const created = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
+  if (!created.ok) throw new StartError(created.message)
+  await writeFile(path, created.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
     throw new StartError(`The key cannot be saved to ${path} (${codeOf(error)}). Set PrivateKeyPath to a writable location.`)
   })
-  return made.value
+  return created.value
 }
 
 /**
  * Converts the comma-separated `nodeAddress` into URLs. An entry without its own port uses
  * `nodePort`.
  */
-export function serversOf({ nodeAddress, nodePort }: Pick<MinerSettings, 'nodeAddress' | 'nodePort'>): string[] {
+export function serverUrls({ nodeAddress, nodePort }: Pick<MinerSettings, 'nodeAddress' | 'nodePort'>): string[] {
   return nodeAddress.split(',').map(text => {
     const host = text.trim()
     // An IPv6 address without brackets also contains colons, which must not be mistaken for a port.
@@ -89,60 +89,60 @@ export interface Miner {
 
 /** Starts a miner, which runs until `stop` is called. */
 export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Miner> {
-  let settings = await settingsIn(file)
-  const from = (path: string): string => resolve(dirname(file), path)
-  const addresses = serversOf(settings)
-  const room = await untilReached(() => findSharedRoom(addresses), settings)
+  let settings = await loadSettings(file)
+  const resolvePath = (path: string): string => resolve(dirname(file), path)
+  const addresses = serverUrls(settings)
+  const room = await retryWithBackoff(() => findSharedRoom(addresses), settings)
   if (!room.networkId.startsWith(settings.networkId))
     throw new StartError(
       `The room at ${addresses[0]} has the id ${room.networkId.slice(0, 16)}, but NetworkId in ${file} is ${settings.networkId.slice(0, 16)}. Correct the address or NetworkId.`
     )
-  const plots = from(settings.plotDirectory)
-  const key = await keyIn(from(settings.privateKeyPath), room.networkId)
+  const plots = resolvePath(settings.plotDirectory)
+  const key = await loadOrCreateKey(resolvePath(settings.privateKeyPath), room.networkId)
   const peer = await openPeer({ join: addresses, name: null, dataDirectory: join(plots, 'chain'), program: null, key, plots })
   const { node } = peer
-  const metadata = from(settings.plotMetadataPath)
-  for (const said of await missingPlots(metadata, await viewOf(peer), plotBytes !== null)) console.error(said)
-  await apply(peer, settings)
+  const metadata = resolvePath(settings.plotMetadataPath)
+  for (const warning of await missingPlotWarnings(metadata, await readSpaceView(peer), plotBytes !== null)) console.error(warning)
+  await applySettings(peer, settings)
   await node.space({ kind: 'scan', how: scan })
-  if (plotBytes !== null) await keepPlot(node, plotBytes)
+  if (plotBytes !== null) await ensurePlots(node, plotBytes)
   const { name, networkId } = node.status()
-  console.log(`${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${from(settings.plotDirectory)}. Press Ctrl-C to stop.`)
+  console.log(`${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${resolvePath(settings.plotDirectory)}. Press Ctrl-C to stop.`)
   node.subscribe(({ events }) => {
     for (const { text } of events) console.log(text)
   })
-  let told = ''
-  const look = setInterval(() => {
-    void viewOf(peer).then(async view => {
+  let lastWritten = ''
+  const metadataTimer = setInterval(() => {
+    void readSpaceView(peer).then(async view => {
       const text = JSON.stringify(
         { plots: view.plots.map(({ name, leaves, bytes, state, seed, registeredAt }) => ({ name, leaves, bytes, state, seed, registeredAt })) },
         null,
         2
       )
-      if (text !== told) await writeFile(metadata, (told = text)).catch((error: unknown) => console.error(`${metadata} cannot be written (${codeOf(error)}).`))
+      if (text !== lastWritten) await writeFile(metadata, (lastWritten = text)).catch((error: unknown) => console.error(`${metadata} cannot be written (${codeOf(error)}).`))
     })
-  }, LOOK_MS)
-  const numbers = setInterval(() => {
-    void viewOf(peer).then(view => {
-      const line = numbersOf(settings, view, node.mining().blocks_produced)
+  }, POLL_INTERVAL_MS)
+  const statsTimer = setInterval(() => {
+    void readSpaceView(peer).then(view => {
+      const line = formatStats(settings, view, node.mining().blocks_produced)
       if (line !== null) console.log(line)
     })
-  }, NUMBERS_MS)
-  watchFile(file, { interval: LOOK_MS, persistent: false }, () => {
-    void settingsIn(file).then(
+  }, STATS_INTERVAL_MS)
+  watchFile(file, { interval: POLL_INTERVAL_MS, persistent: false }, () => {
+    void loadSettings(file).then(
       async changed => {
         settings = { ...settings, ...changed }
-        await apply(peer, settings)
+        await applySettings(peer, settings)
         console.log('Settings reloaded. Changes to paths, the address and the network take effect after a restart.')
       },
       (error: unknown) => console.error(`The settings were not reloaded. ${(error as Error).message}`)
     )
   })
-  let ended: Promise<void> | null = null
+  let stopping: Promise<void> | null = null
   const stop = (): Promise<void> =>
-    (ended ??= (async () => {
-      clearInterval(look)
-      clearInterval(numbers)
+    (stopping ??= (async () => {
+      clearInterval(metadataTimer)
+      clearInterval(statsTimer)
       unwatchFile(file)
       await peer.stop()
     })())
@@ -153,7 +153,7 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
  * Formats the periodic statistics line.
  * @returns null if performance monitoring is off
  */
-export function numbersOf(
+export function formatStats(
   { enablePerformanceMonitoring }: Pick<MinerSettings, 'enablePerformanceMonitoring'>,
   { challenges, answers, late, share }: Pick<SpaceView, 'challenges' | 'answers' | 'late' | 'share'>,
   sent: number
@@ -162,18 +162,18 @@ export function numbersOf(
   return `${challenges} challenges, ${answers} answered, ${late} too late, ${sent} blocks sent; ${((share ?? 0) * 100).toFixed(1)} % of the space.`
 }
 
-async function viewOf({ node }: Peer): Promise<SpaceView> {
+async function readSpaceView({ node }: Peer): Promise<SpaceView> {
   const found = await node.space(null)
   if (!found.ok) throw new StartError(found.message)
   return found.value
 }
 
-async function apply({ node }: Peer, { maxConcurrentProofs, proofGenerationTimeoutSeconds }: MinerSettings): Promise<void> {
-  for (const wish of [
+async function applySettings({ node }: Peer, { maxConcurrentProofs, proofGenerationTimeoutSeconds }: MinerSettings): Promise<void> {
+  for (const command of [
     { kind: 'threads', count: maxConcurrentProofs },
     { kind: 'patience', answerMs: 1000 * proofGenerationTimeoutSeconds }
   ] as const) {
-    const done = await node.space(wish)
+    const done = await node.space(command)
     if (!done.ok) console.error(done.message)
   }
 }
@@ -182,13 +182,13 @@ async function apply({ node }: Peer, { maxConcurrentProofs, proofGenerationTimeo
  * Returns warnings about plots that the metadata file at `path` lists but that no longer exist, and
  * about a miner that has no plot at all.
  */
-export async function missingPlots(path: string, { plots }: Pick<SpaceView, 'plots'>, makesOne: boolean): Promise<string[]> {
+export async function missingPlotWarnings(path: string, { plots }: Pick<SpaceView, 'plots'>, willCreatePlot: boolean): Promise<string[]> {
   const known = await readFile(path, 'utf8')
     .then(text => (JSON.parse(text) as { plots?: { name?: unknown }[] }).plots ?? [])
     .catch(() => [])
-  const gone = known.flatMap(({ name }) => (typeof name === 'string' && !plots.some(plot => plot.name === name) ? [name] : []))
+  const missing = known.flatMap(({ name }) => (typeof name === 'string' && !plots.some(plot => plot.name === name) ? [name] : []))
   return [
-    ...(gone.length > 0 ? [`Plots missing since the last start: ${gone.join(', ')}. Restore them, or create new ones with --plot.`] : []),
-    ...(plots.length === 0 && !makesOne ? ['No plot was found, so the miner uses the small default plot that every agent has. Create one with --plot 64.'] : [])
+    ...(missing.length > 0 ? [`Plots missing since the last start: ${missing.join(', ')}. Restore them, or create new ones with --plot.`] : []),
+    ...(plots.length === 0 && !willCreatePlot ? ['No plot was found, so the miner uses the small default plot that every agent has. Create one with --plot 64.'] : [])
   ]
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { readMinerSettings } from './minerSettings'
-import { untilReached } from './miner'
+import { retryWithBackoff } from './miner'
 import { StartError } from './options'
 
-const NEEDED = {
+const REQUIRED = {
   PlotDirectory: './plots',
   PlotMetadataPath: './plots.json',
   NodeAddress: '127.0.0.1',
@@ -15,7 +15,7 @@ const read = settings => readMinerSettings(typeof settings === 'string' ? settin
 
 describe('readMinerSettings', () => {
   it('applies defaults to the five optional settings and ignores the case of names', () => {
-    expect(read(NEEDED)).toEqual({
+    expect(read(REQUIRED)).toEqual({
       plotDirectory: './plots',
       plotMetadataPath: './plots.json',
       nodeAddress: '127.0.0.1',
@@ -28,14 +28,14 @@ describe('readMinerSettings', () => {
       maxConnectionRetries: 10,
       enablePerformanceMonitoring: true
     })
-    expect(read({ ...NEEDED, maxConcurrentProofs: 4, ENABLEPERFORMANCEMONITORING: false })).toMatchObject({
+    expect(read({ ...REQUIRED, maxConcurrentProofs: 4, ENABLEPERFORMANCEMONITORING: false })).toMatchObject({
       maxConcurrentProofs: 4,
       enablePerformanceMonitoring: false
     })
   })
 
   it('accepts a network id as it is copied from the screen', () => {
-    for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 ']) expect(read({ ...NEEDED, NetworkId }).networkId).toBe('5c8b3115')
+    for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 ']) expect(read({ ...REQUIRED, NetworkId }).networkId).toBe('5c8b3115')
   })
 
   it.each([
@@ -46,27 +46,27 @@ describe('readMinerSettings', () => {
     'PrivateKeyPath',
     'NetworkId'
   ])('requires %s and names it in the error', name => {
-    expect(() => read({ ...NEEDED, [name]: undefined })).toThrow(new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `))
+    expect(() => read({ ...REQUIRED, [name]: undefined })).toThrow(new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `))
   })
 
   it.each([
-    [{ ...NEEDED, NodePort: 0 }, /NodePort is 0. It must be an integer from 1 to 65535/],
-    [{ ...NEEDED, NodePort: '8080' }, /NodePort is "8080"/],
-    [{ ...NEEDED, MaxConcurrentProofs: 0 }, /MaxConcurrentProofs is 0/],
-    [{ ...NEEDED, MaxConcurrentProofs: 1.5 }, /an integer/],
-    [{ ...NEEDED, ProofGenerationTimeoutSeconds: -1 }, /ProofGenerationTimeoutSeconds is -1/],
-    [{ ...NEEDED, ConnectionRetryIntervalSeconds: 0 }, /ConnectionRetryIntervalSeconds is 0/],
-    [{ ...NEEDED, MaxConnectionRetries: -1 }, /MaxConnectionRetries is -1/],
-    [{ ...NEEDED, EnablePerformanceMonitoring: 'yes' }, /EnablePerformanceMonitoring is "yes". It must be true or false/],
-    [{ ...NEEDED, PlotDirectory: '' }, /PlotDirectory is ""/],
-    [{ ...NEEDED, NetworkId: 'mainnet' }, /NetworkId is "mainnet". Give at least the first 8 hex digits/],
-    [{ ...NEEDED, PlotFolder: 'x' }, /unknown setting "PlotFolder"/],
+    [{ ...REQUIRED, NodePort: 0 }, /NodePort is 0. It must be an integer from 1 to 65535/],
+    [{ ...REQUIRED, NodePort: '8080' }, /NodePort is "8080"/],
+    [{ ...REQUIRED, MaxConcurrentProofs: 0 }, /MaxConcurrentProofs is 0/],
+    [{ ...REQUIRED, MaxConcurrentProofs: 1.5 }, /an integer/],
+    [{ ...REQUIRED, ProofGenerationTimeoutSeconds: -1 }, /ProofGenerationTimeoutSeconds is -1/],
+    [{ ...REQUIRED, ConnectionRetryIntervalSeconds: 0 }, /ConnectionRetryIntervalSeconds is 0/],
+    [{ ...REQUIRED, MaxConnectionRetries: -1 }, /MaxConnectionRetries is -1/],
+    [{ ...REQUIRED, EnablePerformanceMonitoring: 'yes' }, /EnablePerformanceMonitoring is "yes". It must be true or false/],
+    [{ ...REQUIRED, PlotDirectory: '' }, /PlotDirectory is ""/],
+    [{ ...REQUIRED, NetworkId: 'mainnet' }, /NetworkId is "mainnet". Give at least the first 8 hex digits/],
+    [{ ...REQUIRED, PlotFolder: 'x' }, /unknown setting "PlotFolder"/],
     ['{"PlotDirectory": ', /miner.json is not valid JSON: /],
     ['{"PlotDirectory": "D:\\plots"}', /not valid JSON. In JSON, write a Windows path with \/ or with/],
     ['{"PlotDirectory": "D:\\\\plots\\new\\old"}', /write a Windows path with \/ or with/],
     ['{“PlotDirectory”: “plots”}', /not valid JSON. It contains curly quotes/],
     ['{"PlotDirectory": "D:\\\\plots",\n}\n', /a comma after the last setting/],
-    [JSON.stringify(NEEDED).replace('./plots"', 'D:\\temp"'), /PlotDirectory is "D:\\temp". In JSON, write a Windows path/],
+    [JSON.stringify(REQUIRED).replace('./plots"', 'D:\\temp"'), /PlotDirectory is "D:\\temp". In JSON, write a Windows path/],
     ['[]', /one JSON object/]
   ])('rejects %j with a helpful message', (settings, message) => {
     expect(() => read(settings)).toThrow(message)
@@ -74,16 +74,16 @@ describe('readMinerSettings', () => {
 })
 
 describe('retryWithBackoff', () => {
-  const settings = { ...read(NEEDED), maxConnectionRetries: 3 }
-  const gone = () => {
+  const settings = { ...read(REQUIRED), maxConnectionRetries: 3 }
+  const failToConnect = () => {
     throw new StartError('No server answers.')
   }
 
   it('doubles the delay after each failure and gives up at the retry limit', async () => {
     const waits = []
     await expect(
-      untilReached(
-        async () => gone(),
+      retryWithBackoff(
+        async () => failToConnect(),
         settings,
         async ms => void waits.push(ms)
       )
@@ -96,10 +96,10 @@ describe('retryWithBackoff', () => {
   })
 
   it('returns the result of the first successful attempt', async () => {
-    let asked = 0
+    let attempts = 0
     expect(
-      await untilReached(
-        async () => (++asked < 3 ? gone() : 'there'),
+      await retryWithBackoff(
+        async () => (++attempts < 3 ? failToConnect() : 'there'),
         settings,
         async () => undefined
       )

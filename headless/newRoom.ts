@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Status } from '../src/bridge/views'
 import { fromHex } from '../src/core/bytes'
-import { folderName } from '../src/node/plots/plotDisk'
+import { plotFolderName } from '../src/node/plots/plotDisk'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'
 import type { ServerOptions } from './options'
 
@@ -38,7 +38,7 @@ export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { 
   console.log(`The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`)
   try {
     // Each room has its own key and so its own plots. --plot recomputes them after --reopen.
-    if (plotBytes !== null) await rm(join(dataDirectory, folderName(fromHex(publicKey)!)), { recursive: true, force: true })
+    if (plotBytes !== null) await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
     for (const deleted of await pruneAutomaticRooms(dataDirectory))
       console.log(`Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`)
   } catch (error) {

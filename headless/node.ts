@@ -7,7 +7,7 @@ import type { BlockCheck } from '../src/bridge/audit'
 import type { SpaceView } from '../src/bridge/space'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../src/bridge/views'
 
-export interface HeadlessNode {
+export interface ServerNode {
   /** The genesis hash in lower-case hex. */
   readonly networkId: string
   readonly genesisBytes: Uint8Array
@@ -25,13 +25,13 @@ export interface HeadlessNode {
   mining(): MiningStatus
   slices(): NodeSlices
   /** Returns the status of the node's plots. */
-  space(wish: null): Promise<Result<SpaceView>>
+  space(command: null): Promise<Result<SpaceView>>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /**
    * Returns the text of a proof file for the subject.
    * @param queryPeers whether to ask peers for data that this node no longer has
    */
-  prove(subject: string, asks: boolean): Promise<Result<string>>
+  prove(subject: string, queryPeers: boolean): Promise<Result<string>>
   /**
    * Returns the encoded `BlockWitness` of a final block, and the result of verifying the block with
    * that witness alone.

@@ -11,29 +11,29 @@ import { createSigner, publicKeyOf } from '../src/core/crypto/ed25519'
 import { decodeGenesis } from '../src/core/genesis'
 import { Genesis } from '../src/core/schema'
 import { networkIdOf } from '../src/core/signing'
-import { keptChain } from '../src/node/disk/keptChain'
-import { resting } from '../src/node/live/resting'
+import { loadChain } from '../src/node/disk/keptChain'
+import { createSuspendSwitch } from '../src/node/live/resting'
 import type { Identity, Network, NodeStore } from '../src/node/ports'
 import { NodeRuntime } from '../src/node/runtime'
 import type { RuntimeOptions } from '../src/node/runtime'
-import { signatureJudge } from '../src/node/views/signatures'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeVerifier } from '../src/node/views/signatures'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { systemClock } from '../src/platform/systemClock'
 import { createRelayNetwork } from '../src/platform/headless/relayNode'
-import { serverComputeThread } from './computeThread'
+import { createServerComputeThread } from './computeThread'
 import { firstGenesis } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
-import { governLater } from './govern'
-import { keepPlot, serverPlots } from './plotThread'
+import { scheduleGovernance } from './govern'
+import { ensurePlots, openServerPlots } from './plotThread'
 import { freshServerIdentity, openServerKey } from './serverKey'
 import { StartError } from './options'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { findRoom } from './rooms'
 import type { ServerOptions } from './options'
 import type { OpenedNode, OpenOptions } from './server'
-import { unheeded } from './unheeded'
+import { ignoredOptionsWarning } from './unheeded'
 import { version } from './version'
-import { writeDown } from './writeDown'
+import { recordToFile } from './writeDown'
 
 /** Length of the random salt that makes each genesis unique. */
 const SALT_BYTES = 32
@@ -43,13 +43,13 @@ const SALT_BYTES = 32
  * @throws StartError if the stored room is unreadable or differs from the one to join, or if the
  *   recording file cannot be created
  */
-export async function openNode(store: NodeStore, options: OpenOptions, around: (network: Network) => Network = network => network): Promise<OpenedNode> {
-  const onInput = options.record === null ? undefined : writeDown(options.record)
+export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwork: (network: Network) => Network = network => network): Promise<OpenedNode> {
+  const onInput = options.record === null ? undefined : recordToFile(options.record)
   await openServerKey(store, options)
   const identity = await store.identity(freshServerIdentity)
-  const kept = await keptChain(store, text => console.error(text))
+  const chain = await loadChain(store, text => console.error(text))
   const room = options.join === null ? null : await findRoom(options.join)
-  const genesisBytes = kept.stored?.genesis ?? room?.genesis ?? (await foundNetwork(store, identity, options))
+  const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
   if (!genesis.ok) throw new StartError(`The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`)
   const networkId = toHex(networkIdOf(genesis.value))
@@ -63,14 +63,14 @@ export async function openNode(store: NodeStore, options: OpenOptions, around: (
     secretKey: identity.secretKey,
     networkId,
     listenPort: 0,
-    announce: announced(options),
+    announce: announcedAddresses(options),
     relays: room?.relays,
     isLocalPort: options.isLocalPort
   })
-  const fast = createNodeFast()
+  const fast = createNodeFastVerifier()
   const runtime: RuntimeOptions = {
     store,
-    network: around(network),
+    network: wrapNetwork(network),
     identity,
     genesis: genesisBytes,
     role: options.role,
@@ -78,27 +78,27 @@ export async function openNode(store: NodeStore, options: OpenOptions, around: (
     recovery: options.recovery,
     renewsRules: options.carriesOn,
     clock: systemClock,
-    ...signatureJudge({ verify: async check => fast.verify(check) }, serverComputeThread()),
+    ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
     fastSign: nodeFastSign,
-    openPlots: kept => serverPlots(options.dataDirectory, publicKeyOf(identity.secretKey), kept),
+    openPlots: onlyIfExisting => openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
     version,
     ...(onInput && { onInput })
   }
-  const node = await NodeRuntime.open(runtime, kept)
-  const left = kept.stored === null && room === null ? null : unheeded(node.status().room, options)
-  if (left !== null) console.error(left)
+  const node = await NodeRuntime.open(runtime, chain)
+  const ignoredWarning = chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
+  if (ignoredWarning !== null) console.error(ignoredWarning)
   for (const warning of recoveryWarnings(node.status().room, options)) console.error(warning)
-  governLater(node, options)
-  if (options.plotBytes !== null) void keepPlot(node, options.plotBytes)
-  const hands = {
+  scheduleGovernance(node, options)
+  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes)
+  const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
-    rest: resting({ network, runtime: node }, systemClock),
+    rest: createSuspendSwitch({ network, runtime: node }, systemClock),
     submit: (intent: TransactionIntent) => node.submit(intent)
   }
-  return { node, relayPort: listenPort, hands }
+  return { node, relayPort: listenPort, controls }
 }
 
-async function foundNetwork(store: NodeStore, identity: Identity, options: ServerOptions): Promise<Uint8Array> {
+async function createAndStoreGenesis(store: NodeStore, identity: Identity, options: ServerOptions): Promise<Uint8Array> {
   const founder = { publicKey: publicKeyOf(identity.secretKey), name: identity.name }
   const bytes = encode(Genesis, firstGenesis(founder, options, { time: Date.now(), salt: getRandomValues(new Uint8Array(SALT_BYTES)) }))
   await store.init(bytes)
@@ -109,7 +109,7 @@ async function foundNetwork(store: NodeStore, identity: Identity, options: Serve
  * Returns the addresses of the front server that the node announces to peers, based on HOST. Tabs
  * get theirs from /api/bootstrap instead, based on the address they used.
  */
-function announced({ host, port }: ServerOptions): string[] {
+function announcedAddresses({ host, port }: ServerOptions): string[] {
   const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
   const reachable = host === '0.0.0.0' || host === '::' ? ['ip4', '127.0.0.1'] : [kind, host]
   return [`/${reachable.join('/')}/tcp/${port}/ws`]

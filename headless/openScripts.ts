@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads'
 import type { ScriptRunner } from '../src/node/ports'
 import { ScriptHost } from '../src/platform/sandbox/scriptHost'
 import type { SandboxWorker } from '../src/platform/sandbox/scriptHost'
-import type { SandboxNote } from '../src/platform/sandbox/serve'
+import type { SandboxMessage } from '../src/platform/sandbox/serve'
 import { systemClock } from '../src/platform/systemClock'
 
 function spawn(): SandboxWorker {
@@ -11,7 +11,7 @@ function spawn(): SandboxWorker {
   worker.unref()
   return {
     post: job => worker.postMessage(job),
-    onNote: handler => void worker.on('message', (note: SandboxNote) => handler(note)),
+    onNote: handler => void worker.on('message', (note: SandboxMessage) => handler(note)),
     onError: handler => void worker.once('error', error => handler(error.message)),
     terminate: () => void worker.terminate()
   }

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { createGenesis, shortestLeak } from '../src/core/genesis'
-import { LONGEST_LEAK } from '../src/core/limits'
+import { createGenesis, minLeakHeights } from '../src/core/genesis'
+import { MAX_LEAK_HEIGHTS } from '../src/core/limits'
 import { HELP, LEAK_HEIGHTS, readOptions, StartError } from './options'
 
 describe('readOptions', () => {
@@ -129,7 +129,7 @@ describe('readOptions', () => {
     expect(readOptions(['--leak', '40'], {})).toMatchObject({ leakAfter: 40, authority: null })
     expect(readOptions([], { QUORUMBLE_LEAK: '56' })).toMatchObject({ leakAfter: 56 })
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
-    expect(LEAK_HEIGHTS).toEqual({ min: shortestLeak(genesis), max: LONGEST_LEAK })
+    expect(LEAK_HEIGHTS).toEqual({ min: minLeakHeights(genesis), max: MAX_LEAK_HEIGHTS })
     expect(HELP).toMatch(/--leak[\s\S]*can fork the chain/)
   })
 

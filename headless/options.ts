@@ -4,11 +4,11 @@
  */
 import { readFileSync, statSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { fileText, notUnicode } from '../src/bridge/fileText'
+import { decodeTextFile, notUnicodeMessage } from '../src/bridge/fileText'
 import { RECOVERY_MODES } from '../src/core/consensus/recoveryMode'
 import type { RecoveryMode } from '../src/core/consensus/recoveryMode'
-import { MOST_SPACE_BYTES, PLOT_BYTES } from '../src/core/limits'
-import { pastedHex } from '../src/core/pasted'
+import { MAX_AGENT_SPACE_BYTES, PLOT_BYTES } from '../src/core/limits'
+import { cleanPastedHex } from '../src/core/pasted'
 
 export interface ServerOptions {
   host: string
@@ -85,7 +85,7 @@ export interface ServerOptions {
    * The passphrases that releases up to 9e61ab7 decoded from the same file if it was not plain
    * UTF-8. Existing keys may be encrypted with one of them.
    */
-  misread?: readonly string[]
+  legacyPassphrases?: readonly string[]
   /** Remove the passphrase and store the key unencrypted. */
   openKey: boolean
 }
@@ -153,7 +153,7 @@ const FLAGS = {
 } as const
 
 /** The default data folder when the server runs from a source checkout. */
-export const DATA_DIRECTORY = './data'
+export const DEFAULT_DATA_DIRECTORY = './data'
 
 export const HELP = `Quorumble server: serves the page, relays messages between tabs, and runs a node that stores all blocks.
 
@@ -161,7 +161,7 @@ export const HELP = `Quorumble server: serves the page, relays messages between 
 
   --port <number>               PORT                       TCP port (default: 8080)
   --host <address>              HOST                       address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network
-  --data <folder>               QUORUMBLE_DATA             folder for keys and blocks (default: ${DATA_DIRECTORY})
+  --data <folder>               QUORUMBLE_DATA             folder for keys and blocks (default: ${DEFAULT_DATA_DIRECTORY})
   --new-network                 QUORUMBLE_NEW_NETWORK=1    set the current room aside and create a new one
   --reopen <folder name>                                   set the current room aside and return to one that was set aside earlier
   --no-auto-new-room            QUORUMBLE_AUTO_NEW_ROOM=0  keep a paused room; by default the server starts a new one when the pause has
@@ -206,10 +206,10 @@ export const HELP = `Quorumble server: serves the page, relays messages between 
 export function readOptions(
   args: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
-  dataDirectory: string = DATA_DIRECTORY
+  dataDirectory: string = DEFAULT_DATA_DIRECTORY
 ): ServerOptions | null {
-  const env = settingsIn(environment)
-  refuseLost(env)
+  const env = trimmedEnv(environment)
+  rejectFlagsConsumedByNpm(env)
   const flags = readFlags(args)
   if (flags.help) return null
   const interval = flags['block-interval'] ?? env.QUORUMBLE_BLOCK_INTERVAL
@@ -217,9 +217,9 @@ export function readOptions(
     host: readHost(flags.host ?? env.HOST),
     port: readPort(flags.port ?? env.PORT),
     dataDirectory: (flags.data ?? env.QUORUMBLE_DATA) || dataDirectory,
-    newNetwork: flags['new-network'] ?? readSwitch('QUORUMBLE_NEW_NETWORK', env) ?? false,
+    newNetwork: flags['new-network'] ?? readBooleanEnv('QUORUMBLE_NEW_NETWORK', env) ?? false,
     reopen: flags.reopen ?? null,
-    autoNewRoom: flags['auto-new-room'] ?? readSwitch('QUORUMBLE_AUTO_NEW_ROOM', env) ?? true,
+    autoNewRoom: flags['auto-new-room'] ?? readBooleanEnv('QUORUMBLE_AUTO_NEW_ROOM', env) ?? true,
     blockIntervalMs: interval ? readInterval(interval) : null,
     family: readFamily(flags.family ?? env.QUORUMBLE_FAMILY),
     join: (flags.join ?? env.QUORUMBLE_JOIN) || null,
@@ -227,7 +227,7 @@ export function readOptions(
     authority: readAuthority(flags.authority ?? env.QUORUMBLE_AUTHORITY),
     invited: readInvited(flags.invite),
     leakAfter: readLeak(flags.leak ?? env.QUORUMBLE_LEAK, flags.authority ?? env.QUORUMBLE_AUTHORITY),
-    carriesOn: flags['carry-on'] ?? readSwitch('QUORUMBLE_CARRY_ON', env) ?? true,
+    carriesOn: flags['carry-on'] ?? readBooleanEnv('QUORUMBLE_CARRY_ON', env) ?? true,
     anchorAfterMs: readAnchorAfter(flags['anchor-after'] ?? env.QUORUMBLE_ANCHOR_AFTER),
     recovery: readRecovery(flags.recovery ?? env.QUORUMBLE_RECOVERY),
     plotBytes: readPlot(flags.plot ?? env.QUORUMBLE_PLOT),
@@ -239,12 +239,12 @@ export function readOptions(
     ...readPassphrase(env),
     openKey: flags['open-key'] ?? false
   }
-  refuseContradictions(options)
+  rejectConflictingOptions(options)
   return options
 }
 
 /** Rejects conflicting options before any room is set aside or created. */
-function refuseContradictions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
+function rejectConflictingOptions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
   if (reopen !== null && newNetwork) throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
   if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
     throw new StartError(`--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`)
@@ -262,7 +262,7 @@ function readRecovery(text: string | undefined): RecoveryMode | undefined {
  * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
  * "9000 ". The passphrase is not trimmed.
  */
-export function settingsIn(env: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string | undefined>> {
+export function trimmedEnv(env: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string | undefined>> {
   // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
   return new Proxy(env, { get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim()) })
 }
@@ -271,7 +271,7 @@ export function settingsIn(env: Readonly<Record<string, string | undefined>>): R
  * Parses a boolean variable in any common spelling.
  * @returns null if the variable is unset or empty
  */
-function readSwitch(name: string, env: Readonly<Record<string, string | undefined>>): boolean | null {
+function readBooleanEnv(name: string, env: Readonly<Record<string, string | undefined>>): boolean | null {
   const text = env[name]?.toLowerCase()
   if (!text) return null
   if (['1', 'true', 'yes', 'on'].includes(text)) return true
@@ -283,13 +283,13 @@ function readSwitch(name: string, env: Readonly<Record<string, string | undefine
  * Detects a command such as `npm start --new-network`, in which npm consumes the flag and the
  * server would silently start without it.
  */
-function refuseLost(env: Readonly<Record<string, string | undefined>>): void {
+function rejectFlagsConsumedByNpm(env: Readonly<Record<string, string | undefined>>): void {
   if (env.npm_lifecycle_event !== 'start') return
-  const lost = Object.keys(FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
-  if (lost === undefined) return
+  const consumed = Object.keys(FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
+  if (consumed === undefined) return
   // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
   const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
-  throw new StartError(`npm consumed --${lost} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${lost}`)
+  throw new StartError(`npm consumed --${consumed} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${consumed}`)
 }
 
 function readAnchorAfter(text: string | undefined): number | null | undefined {
@@ -308,7 +308,7 @@ function readAnchorAfter(text: string | undefined): number | null | undefined {
 export function readPlot(text: string | undefined): number | null {
   if (!text) return null
   const bytes = Number(text) * 1024 * 1024
-  if (/^\d+$/.test(text) && bytes >= PLOT_BYTES.least && bytes <= MOST_SPACE_BYTES) return bytes
+  if (/^\d+$/.test(text) && bytes >= PLOT_BYTES.min && bytes <= MAX_AGENT_SPACE_BYTES) return bytes
   throw new StartError(`The plot size is "${text}". Give a whole number of MiB from 1 to 7680, for example --plot 64.`)
 }
 
@@ -365,9 +365,9 @@ function readLeak(text: string | undefined, authority: string | undefined): numb
 function readFamily(text: string | undefined): ServerOptions['family'] {
   if (!text) return null
   const [kind = '', ...changes] = text.split(',')
-  const [name, mode, ...rest] = kind.split(':')
+  const [name, mode, ...extraParts] = kind.split(':')
   const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change.trim()))
-  if (name && rest.length === 0 && parameters.every(found => found !== null))
+  if (name && extraParts.length === 0 && parameters.every(found => found !== null))
     return { name, mode: mode ? mode : null, parameters: Object.fromEntries(parameters.map(([, parameter, value]) => [parameter!, Number(value)])) }
   throw new StartError(`--family is "${text}". Give a name or name:mode, optionally followed by parameters, for example --family vision,backups=3.`)
 }
@@ -386,7 +386,7 @@ function readTransfer(exported: string | undefined, imported: string | undefined
   return imported === undefined ? null : { kind: 'import', file: imported }
 }
 
-function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick<ServerOptions, 'passphrase' | 'misread'> {
+function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick<ServerOptions, 'passphrase' | 'legacyPassphrases'> {
   const file = env.QUORUMBLE_PASSPHRASE_FILE
   if (!file) return { passphrase: env.QUORUMBLE_PASSPHRASE || null }
   if (env.QUORUMBLE_PASSPHRASE) throw new StartError('QUORUMBLE_PASSPHRASE and QUORUMBLE_PASSPHRASE_FILE are both set. Set one of them.')
@@ -399,14 +399,14 @@ function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick
     if (error instanceof StartError) throw error
     throw new StartError(`The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check QUORUMBLE_PASSPHRASE_FILE.`)
   }
-  const text = fileText(bytes)
-  if (text === null) throw new StartError(notUnicode(file))
+  const text = decodeTextFile(bytes)
+  if (text === null) throw new StartError(notUnicodeMessage(file))
   const passphrase = text.split('\n', 1)[0]!
   if (passphrase === '') throw new StartError(`The first line of ${file} is empty. Put the passphrase on that line.`)
   // The second candidate covers a file that was in a legacy encoding and has since been converted
   // to UTF-8, as this release requires.
-  const misread = [bytes.toString('utf8').split(/\r?\n/, 1)[0]!, passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')].filter(each => each !== passphrase)
-  return misread.length === 0 ? { passphrase } : { passphrase, misread }
+  const legacyPassphrases = [bytes.toString('utf8').split(/\r?\n/, 1)[0]!, passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')].filter(each => each !== passphrase)
+  return legacyPassphrases.length === 0 ? { passphrase } : { passphrase, legacyPassphrases }
 }
 
 const PUBLIC_KEY = /^[0-9a-f]{64}$/
@@ -414,8 +414,8 @@ const PUBLIC_KEY = /^[0-9a-f]{64}$/
 function readInvited(text: string | undefined): ServerOptions['invited'] {
   if (text === undefined) return []
   return text.split(',').map(part => {
-    const [named, ...name] = part.split('=')
-    const publicKey = pastedHex(named!)
+    const [keyText, ...name] = part.split('=')
+    const publicKey = cleanPastedHex(keyText!)
     if (!PUBLIC_KEY.test(publicKey))
       throw new StartError(`"${part}" is not a valid guest. Give the 64 hex digits of a public key and an optional name: --invite <key>=Ada,<key>=Ben.`)
     return { publicKey, name: name.join('=').trim() || `Guest-${publicKey.slice(0, 4)}` }
@@ -424,7 +424,7 @@ function readInvited(text: string | undefined): ServerOptions['invited'] {
 
 function readAuthority(text: string | undefined): string | null {
   if (!text) return null
-  const publicKey = pastedHex(text)
+  const publicKey = cleanPastedHex(text)
   if (PUBLIC_KEY.test(publicKey)) return publicKey
   throw new StartError('--authority must be a public key of 64 hex digits. The Node screen shows the key of a tab.')
 }

@@ -10,24 +10,24 @@ import type { AgentProgram } from '../src/agent/config/config'
 import { parseConfig } from '../src/agent/config/toml'
 import { publicKeyOf } from '../src/core/crypto/ed25519'
 import { checkName } from '../src/core/names'
-import { keptChain } from '../src/node/disk/keptChain'
-import { readKeyFile, silenceOf } from '../src/node/disk/keyFile'
-import { agentIdText, markName } from '../src/node/disk/markName'
+import { loadChain } from '../src/node/disk/keptChain'
+import { readKeyFile, importWatermark } from '../src/node/disk/keyFile'
+import { agentIdText, watermarkFileName } from '../src/node/disk/markName'
 import { StoreError } from '../src/node/ports'
 import type { Identity, Network, NodeStore } from '../src/node/ports'
 import { goodbyeHelps } from '../src/node/recovery/goodbye'
 import { NodeRuntime } from '../src/node/runtime'
-import { signatureJudge } from '../src/node/views/signatures'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { createNodeVerifier } from '../src/node/views/signatures'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { openLevelStore } from '../src/platform/headless/levelStore'
-import { marksInFolder } from '../src/platform/headless/markFiles'
+import { watermarksInFolder } from '../src/platform/headless/markFiles'
 import { createTabNetwork } from '../src/platform/libp2p/tabNode'
-import { MemoryMedium, MemoryStore } from '../src/platform/memoryStore'
+import { MemoryDatabase, MemoryStore } from '../src/platform/memoryStore'
 import { systemClock } from '../src/platform/systemClock'
-import { serverComputeThread } from './computeThread'
-import { MARKS_FOLDER } from './dataDirectory'
+import { createServerComputeThread } from './computeThread'
+import { WATERMARKS_FOLDER } from './dataDirectory'
 import { StartError } from './options'
-import { serverPlots } from './plotThread'
+import { openServerPlots } from './plotThread'
 import { findSharedRoom } from './rooms'
 import type { Room } from './rooms'
 import { version } from './version'
@@ -70,14 +70,14 @@ export interface Peer {
 export async function openPeer({ join: address, name, dataDirectory, program, key, plots = dataDirectory ?? undefined }: PeerOptions): Promise<Peer> {
   const fresh = freshIdentity(name)
   const room = await findSharedRoom([address].flat())
-  const store = key === undefined ? await openStore(dataDirectory, room.networkId) : await openStoreOf(key, dataDirectory, room.networkId)
-  const elsewhere = serverComputeThread()
+  const store = key === undefined ? await openStore(dataDirectory, room.networkId) : await openStoreWithKey(key, dataDirectory, room.networkId)
+  const computeThread = createServerComputeThread()
   let node: NodeRuntime | null = null
   try {
     const identity = await store.identity(() => fresh)
-    const kept = await keptChain(store, text => console.error(text))
+    const chain = await loadChain(store, text => console.error(text))
     const network = await joinNetwork(identity, room, program)
-    const fast = createNodeFast()
+    const fast = createNodeFastVerifier()
     node = await NodeRuntime.open(
       {
         store,
@@ -87,37 +87,37 @@ export async function openPeer({ join: address, name, dataDirectory, program, ke
         role: 'full',
         renewsRules: true,
         clock: systemClock,
-        ...signatureJudge({ verify: async check => fast.verify(check) }, elsewhere),
+        ...createNodeVerifier({ verify: async check => fast.verify(check) }, computeThread),
         fastSign: nodeFastSign,
         version,
         openScripts: async () => (await import('./openScripts')).openScripts(),
-        ...(plots === undefined ? {} : { openPlots: kept => serverPlots(plots, publicKeyOf(identity.secretKey), kept) })
+        ...(plots === undefined ? {} : { openPlots: onlyIfExisting => openServerPlots(plots, publicKeyOf(identity.secretKey), onlyIfExisting) })
       },
-      kept
+      chain
     )
     const running = program === null ? null : await node.agent.run(program)
     if (running?.ok === false) throw new StartError(running.message)
-    return { node, stop: () => leave(node!).finally(() => elsewhere?.end()) }
+    return { node, stop: () => leave(node!).finally(() => computeThread?.end()) }
   } catch (error) {
     await (node ?? { stop: () => store.close() }).stop()
-    elsewhere?.end()
+    computeThread?.end()
     throw error
   }
 }
 
 /** Connects through the room's relays and those listed in the agent's TOML file, as a tab does. */
 async function joinNetwork({ secretKey }: Identity, { networkId, relays }: Room, program: AgentProgram | null): Promise<Network> {
-  const own = parseConfig(program?.toml ?? '').config?.peers ?? []
+  const configuredRelays = parseConfig(program?.toml ?? '').config?.peers ?? []
   try {
     return await createTabNetwork({
       secretKey,
       networkId,
-      relays: [...new Set([...relays, ...own])],
+      relays: [...new Set([...relays, ...configuredRelays])],
       webrtc: null,
       rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
     })
   } catch (error) {
-    if (own.length === 0) throw error
+    if (configuredRelays.length === 0) throw error
     throw new StartError(`A relay address under "peers" is invalid (${(error as Error).message}). Correct or remove it.`)
   }
 }
@@ -132,19 +132,19 @@ async function leave(node: NodeRuntime): Promise<void> {
  * A store adopts it only on opening, so the store is reopened after the key is installed.
  * @throws StartError if the key file is invalid or the store cannot be opened
  */
-async function openStoreOf(key: string, dataDirectory: string | null, networkId: string): Promise<NodeStore> {
+async function openStoreWithKey(key: string, dataDirectory: string | null, networkId: string): Promise<NodeStore> {
   const file = readKeyFile(key)
   if (!file.ok) throw new StartError(file.detail)
-  const { identity, promised } = file.value
+  const { identity, promised: watermark } = file.value
   const store = await openStore(dataDirectory, networkId)
   const lookup = { wasEmpty: false }
-  const kept = await store.identity(() => {
+  const storedIdentity = await store.identity(() => {
     lookup.wasEmpty = true
     return identity
   })
-  const isOther = agentIdText(kept) !== agentIdText(identity)
-  if (!isOther && !(lookup.wasEmpty && promised?.promises !== 0)) return store
-  await store.replaceIdentity(identity, silenceOf(file.value, networkId, 0))
+  const isDifferentKey = agentIdText(storedIdentity) !== agentIdText(identity)
+  if (!isDifferentKey && !(lookup.wasEmpty && watermark?.promises !== 0)) return store
+  await store.replaceIdentity(identity, importWatermark(file.value, networkId, 0))
   await store.close()
   return openStore(dataDirectory, networkId)
 }
@@ -159,9 +159,9 @@ function freshIdentity(name: string | null): Identity {
 }
 
 async function openStore(dataDirectory: string | null, networkId: string): Promise<NodeStore> {
-  if (dataDirectory === null) return new MemoryStore(new MemoryMedium())
+  if (dataDirectory === null) return new MemoryStore(new MemoryDatabase())
   try {
-    return await openLevelStore(join(dataDirectory, networkId.slice(0, 16)), marksInFolder(join(dataDirectory, MARKS_FOLDER), markName))
+    return await openLevelStore(join(dataDirectory, networkId.slice(0, 16)), watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName))
   } catch (error) {
     if (error instanceof StoreError) throw new StartError(error.message)
     throw error

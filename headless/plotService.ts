@@ -2,14 +2,14 @@
 import { join } from 'node:path'
 import { workerData } from 'node:worker_threads'
 import { expose } from 'comlink'
-import { folderName } from '../src/node/plots/plotDisk'
+import { plotFolderName } from '../src/node/plots/plotDisk'
 import { PlotService } from '../src/node/plots/plotService'
-import { breathe } from '../src/platform/breathe'
+import { yieldToEventLoop } from '../src/platform/breathe'
 import { openPlotFolder } from '../src/platform/headless/plotFolder'
-import { beginThread } from './plotThread'
+import { startPlotThread } from './plotThread'
 import type { PlotThreadData } from './plotThread'
 
 const { folder, port } = workerData as PlotThreadData
-const folderOf = (owner: Uint8Array) => openPlotFolder(join(folder, folderName(owner)))
+const folderOf = (owner: Uint8Array) => openPlotFolder(join(folder, plotFolderName(owner)))
 const none = async () => null
-expose(new PlotService({ folderOf, breathe, now: () => performance.now(), another: () => beginThread(folder), card: none, cardLooker: none }), port)
+expose(new PlotService({ folderOf, yieldToEventLoop, now: () => performance.now(), spawnHelper: () => startPlotThread(folder), gpuGenerator: none, gpuScanner: none }), port)

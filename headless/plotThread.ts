@@ -6,11 +6,11 @@ import { MessageChannel, Worker } from 'node:worker_threads'
 import type { MessagePort } from 'node:worker_threads'
 import { wrap } from 'comlink'
 import type { Endpoint } from 'comlink'
-import type { SpaceWish } from '../src/bridge/space'
+import type { SpaceCommand } from '../src/bridge/space'
 import { HASH_BYTES } from '../src/core/crypto/hash'
 import { LARGEST_PLOT_BYTES, PLOT_BYTES } from '../src/core/limits'
 import { PAGE_LEAVES } from '../src/core/space'
-import { folderName } from '../src/node/plots/plotDisk'
+import { plotFolderName } from '../src/node/plots/plotDisk'
 import { leavesFor } from '../src/node/plots/plotService'
 import type { PlotThread } from '../src/node/plots/plotService'
 import type { NodeRuntime, OpenedPlots } from '../src/node/runtime'
@@ -25,12 +25,12 @@ export interface PlotThreadData {
  * @param folder the server's data folder
  * @param onlyIfExisting return null unless this agent already has a plot folder there
  */
-export async function serverPlots(folder: string, owner: Uint8Array, kept: boolean): Promise<OpenedPlots | null> {
-  if (kept && !(await stat(join(folder, folderName(owner))).catch(() => null))) return null
-  return { cores: availableParallelism(), most: LARGEST_PLOT_BYTES, ...beginThread(folder) }
+export async function openServerPlots(folder: string, owner: Uint8Array, onlyIfExisting: boolean): Promise<OpenedPlots | null> {
+  if (onlyIfExisting && !(await stat(join(folder, plotFolderName(owner))).catch(() => null))) return null
+  return { cores: availableParallelism(), maxPlotBytes: LARGEST_PLOT_BYTES, ...startPlotThread(folder) }
 }
 
-export function beginThread(folder: string): { thread: PlotThread; end: () => void } {
+export function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
   const data: PlotThreadData = { folder, port: port2 }
   const worker = new Worker(new URL('./plotEntry.mjs', import.meta.url), { workerData: data, transferList: [port2] })
@@ -52,21 +52,21 @@ export function beginThread(folder: string): { thread: PlotThread; end: () => vo
  * @param bytes the total size, which is split into several plots if it exceeds the largest plot
  *   size
  */
-export async function keepPlot(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
+export async function ensurePlots(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
   const found = await node.space(null)
   if (!found.ok) return console.error(`The plot could not be created. ${found.message}`)
   const { plots, sizes, countedBytes } = found.value
   const size = Math.min(bytes, sizes.at(-1) ?? bytes)
-  const alike = plots.filter(({ leaves }) => leaves === leavesFor(size))
-  const lacking = Math.floor(bytes / size) - alike.length
-  const wishes: SpaceWish[] = alike.flatMap(({ state, name }) => (state === 'waiting' ? [{ kind: 'resume', plot: name }] : []))
-  if (lacking > 0) wishes.push({ kind: 'make', bytes: lacking * size })
-  for (const wish of wishes) {
-    const begun = await node.space(wish)
-    if (!begun.ok) console.error(`The plot could not be created. ${begun.message}`)
+  const sameSize = plots.filter(({ leaves }) => leaves === leavesFor(size))
+  const missingCount = Math.floor(bytes / size) - sameSize.length
+  const commands: SpaceCommand[] = sameSize.flatMap(({ state, name }) => (state === 'waiting' ? [{ kind: 'resume', plot: name }] : []))
+  if (missingCount > 0) commands.push({ kind: 'make', bytes: missingCount * size })
+  for (const command of commands) {
+    const result = await node.space(command)
+    if (!result.ok) console.error(`The plot could not be created. ${result.message}`)
   }
   if (countedBytes !== null && bytes > countedBytes)
     console.error(
-      `This room counts only ${countedBytes / PLOT_BYTES.least} MiB per agent when it selects proposers. The room's operator can raise the limit with --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
+      `This room counts only ${countedBytes / PLOT_BYTES.min} MiB per agent when it selects proposers. The room's operator can raise the limit with --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
     )
 }

@@ -82,9 +82,9 @@ export class RelayGate {
     client.on('error', () => client.destroy())
     const address = request.socket.remoteAddress ?? 'unknown'
     const port = this.relayPort()
-    const rejection = this.refusal(request, address, port)
-    if (rejection || port === null) return refuse(client, rejection ?? '503 Service Unavailable')
-    this.count(client, address)
+    const rejection = this.rejectionStatus(request, address, port)
+    if (rejection || port === null) return sendRejection(client, rejection ?? '503 Service Unavailable')
+    this.track(client, address)
     this.splice(request, client as Socket, head, port)
   }
 
@@ -94,7 +94,7 @@ export class RelayGate {
     for (const socket of [...this.sockets.keys()]) socket.destroy()
   }
 
-  private refusal(request: IncomingMessage, address: string, port: number | null): string | null {
+  private rejectionStatus(request: IncomingMessage, address: string, port: number | null): string | null {
     if (!PATHS.has((request.url ?? '').split('?')[0] ?? '')) return '404 Not Found'
     if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket') return '400 Bad Request'
     if (this.closed || port === null || this.sockets.size >= this.limits.maxSockets) return '503 Service Unavailable'
@@ -102,14 +102,14 @@ export class RelayGate {
     return null
   }
 
-  private count(client: Duplex, address: string): void {
+  private track(client: Duplex, address: string): void {
     this.sockets.set(client, address)
     this.perAddress.set(address, (this.perAddress.get(address) ?? 0) + 1)
     client.once('close', () => {
       this.sockets.delete(client)
-      const left = (this.perAddress.get(address) ?? 1) - 1
-      if (left === 0) this.perAddress.delete(address)
-      else this.perAddress.set(address, left)
+      const remaining = (this.perAddress.get(address) ?? 1) - 1
+      if (remaining === 0) this.perAddress.delete(address)
+      else this.perAddress.set(address, remaining)
     })
   }
 
@@ -136,7 +136,7 @@ export class RelayGate {
     relay.once('timeout', end)
     relay.once('error', () => {
       // Until the relay has responded, the client still expects an HTTP response.
-      if (relay.bytesRead === 0 && !client.destroyed) refuse(client, '502 Bad Gateway')
+      if (relay.bytesRead === 0 && !client.destroyed) sendRejection(client, '502 Bad Gateway')
       end()
     })
     // When one side closes, flush its remaining data to the other side before closing that too.
@@ -156,12 +156,12 @@ function forward(client: Socket, relay: Socket, limits: RelayLimits): void {
     const now = performance.now()
     tokens = Math.min(limits.burstBytes, tokens + ((now - refilledAt) / 1000) * limits.bytesPerSecond) - chunk.length
     refilledAt = now
-    const flows = relay.write(chunk)
-    if (flows && tokens >= 0) return
+    const canWriteMore = relay.write(chunk)
+    if (canWriteMore && tokens >= 0) return
     client.pause()
     const pauseMs = Math.max(0, (-tokens / limits.bytesPerSecond) * 1000)
     const resume = (): unknown => setTimeout(() => client.resume(), pauseMs)
-    if (flows) resume()
+    if (canWriteMore) resume()
     else relay.once('drain', resume)
   })
   client.once('end', () => relay.end())
@@ -177,6 +177,6 @@ function requestHead(request: IncomingMessage): string {
   return `${lines.join('\r\n')}\r\n\r\n`
 }
 
-function refuse(client: Duplex, status: string): void {
+function sendRejection(client: Duplex, status: string): void {
   if (client.writable) client.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
 }

@@ -6,7 +6,7 @@ import '../src/platform/headless/polyfills'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { patience } from '../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../scripts/lib/pace.mjs'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import { checkProof } from '../src/core/proof/check'
@@ -18,12 +18,12 @@ import { readOptions } from './options'
 import { startServer } from './server'
 import { signTransaction } from './signTransaction'
 import { samplePath, sampleText, scratchFolder, unpack } from './testing/released'
-import { transfer } from './transfer'
+import { exportOrImport } from './transfer'
 
 const PASSPHRASE = 'correct horse battery staple'
 /** Five minutes after the class was stored; the server closes a class after thirty idle minutes. */
 const REOPENED_AT = 1_798_239_600_000
-const POLL = { timeout: patience(20_000), interval: 50 }
+const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 
 const FINAL_BLOCKS = {
   'midnight-class': {
@@ -84,7 +84,7 @@ describe('server data from release 9675733', () => {
     const { secret, get } = await resumeSample('midnight-class')
     expect(secret).toBe('WCQs8ajW8aeV__f4UlRoVw')
     const { board } = await get('/api/class')
-    expect(board.pupils.map(pupil => pupil.name).sort()).toEqual(['Ben', 'Zoë'])
+    expect(board.pupils.map(student => student.name).sort()).toEqual(['Ben', 'Zoë'])
     expect(board.question).toMatchObject({ text: 'Is block 10 final?' })
   })
 
@@ -147,7 +147,7 @@ describe('files from release 9675733', () => {
     ['vision-with-sealed-key.node', { QUORUMBLE_PASSPHRASE: PASSPHRASE }]
   ])('imports %s with its key and continues the chain', async (name, environment) => {
     const data = scratchFolder()
-    await transfer(readOptions(['--data', data, '--import', samplePath(`nodes/${name}`)], environment))
+    await exportOrImport(readOptions(['--data', data, '--import', samplePath(`nodes/${name}`)], environment))
     const { get } = await resume(data, { height: 85, hash: '3adca115c0982cc8b4af6b160890c8069a3279fa253d16d7c2909ac1e0eac035' })
     expect((await get('/api/status')).agentId).toBe('428a66b9664dfe59f63baf1c4b4ce5b7048bf2ce')
   })

@@ -6,8 +6,8 @@
 import { createSigner } from '../src/core/crypto/ed25519'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
-import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { linesInFile } from '../src/platform/headless/fileLines'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { readLines } from '../src/platform/headless/fileLines'
 import { playBack } from '../src/sim/record'
 import { StartError } from './options'
 import type { ServerOptions } from './options'
@@ -21,14 +21,14 @@ const LEGACY_RECOVERY = 'The recording was made under earlier recovery rules: if
  * @returns a summary for the operator
  * @throws StartError if the file is not a recording of this server, or the replay diverges
  */
-export async function relive(options: ServerOptions, file: string): Promise<string> {
+export async function replayRecording(options: ServerOptions, file: string): Promise<string> {
   const store = await openStore(options)
   try {
     await unlockServerKey(store, options)
     const { secretKey } = await store.identity(freshServerIdentity)
-    const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+    const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
     // An incomplete last line, as a killed server leaves behind, is ignored.
-    const { core, steps, isLegacy, difference } = play(file, () => playBack(linesInFile(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
+    const { core, steps, isLegacy, difference } = withReadErrors(file, () => playBack(readLines(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
     if (difference !== null)
       throw new StartError(
         `Step ${difference.step} of ${steps} differs from the recording: the code has changed, the file was altered, or the key is different.${isLegacy ? ` ${LEGACY_RECOVERY}` : ''}`
@@ -40,7 +40,7 @@ export async function relive(options: ServerOptions, file: string): Promise<stri
   }
 }
 
-function play<T>(file: string, run: () => T): T {
+function withReadErrors<T>(file: string, run: () => T): T {
   try {
     return run()
   } catch (error) {

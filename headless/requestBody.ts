@@ -2,13 +2,13 @@
 import type { IncomingMessage } from 'node:http'
 
 /** @returns null as soon as the body exceeds `maxBytes`, without reading the remainder */
-export async function requestBody(request: IncomingMessage, most: number): Promise<string | null> {
+export async function readRequestBody(request: IncomingMessage, maxBytes: number): Promise<string | null> {
   const parts: Buffer[] = []
   let length = 0
   for await (const part of request as AsyncIterable<Buffer>) {
     parts.push(part)
     length += part.length
-    if (length > most) return null
+    if (length > maxBytes) return null
   }
   return Buffer.concat(parts).toString()
 }

@@ -3,7 +3,7 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:
 import type { StaticFile } from './staticFiles'
 
 /** One year, the longest lifetime that caches honour. */
-const FOR_EVER_S = 31_536_000
+const IMMUTABLE_MAX_AGE_S = 31_536_000
 
 /**
  * Allows the page to run only its own scripts. `ws:` and `wss:` are allowed because a room's relay
@@ -59,28 +59,28 @@ export function sendError(request: IncomingMessage, response: ServerResponse, st
  * the client's copy is current.
  */
 export async function sendFile(request: IncomingMessage, response: ServerResponse, file: StaticFile): Promise<void> {
-  const packed = acceptsGzip(request) ? await file.gzipped() : null
-  const etag = `"${file.etag}${packed ? '-gz' : ''}"`
+  const gzipped = acceptsGzip(request) ? await file.gzipped() : null
+  const etag = `"${file.etag}${gzipped ? '-gz' : ''}"`
   const headers: OutgoingHttpHeaders = {
     etag,
     vary: 'accept-encoding',
-    'cache-control': file.immutable ? `public, max-age=${FOR_EVER_S}, immutable` : 'no-cache'
+    'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache'
   }
-  if (matches(request.headers['if-none-match'], etag)) {
+  if (matchesEtag(request.headers['if-none-match'], etag)) {
     response.writeHead(304, { ...SECURITY_HEADERS, ...headers })
     response.end()
     return
   }
-  const encoding = packed ? { 'content-encoding': 'gzip' } : {}
-  send(request, response, 200, { ...headers, ...encoding, 'content-type': file.type }, packed ?? file.bytes)
+  const encoding = gzipped ? { 'content-encoding': 'gzip' } : {}
+  send(request, response, 200, { ...headers, ...encoding, 'content-type': file.type }, gzipped ?? file.bytes)
 }
 
 /** Sends the HTML 404 page. */
 export function sendNotFoundPage(request: IncomingMessage, response: ServerResponse, pageIsBuilt: boolean): void {
-  const why = pageIsBuilt
+  const explanation = pageIsBuilt
     ? '<p>There is nothing at this address.</p><p><a href="/">Open Quorumble</a></p>'
     : '<p>The server is running, but the page is not built yet. Run <code>npm run build</code>, or start with <code>npm start</code>.</p>'
-  const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Not found · Quorumble</title><h1>Not found</h1>${why}</html>`
+  const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Not found · Quorumble</title><h1>Not found</h1>${explanation}</html>`
   send(request, response, 404, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }, html)
 }
 
@@ -89,5 +89,5 @@ function acceptsGzip(request: IncomingMessage): boolean {
   return accepted.some(part => /^\s*gzip\s*(;|$)/.test(part) && !/;\s*q=0(\.0*)?\s*$/.test(part))
 }
 
-const matches = (header: string | undefined, etag: string): boolean =>
+const matchesEtag = (header: string | undefined, etag: string): boolean =>
   header !== undefined && header.split(',').some(tag => tag.trim() === '*' || tag.trim().replace(/^W\//, '') === etag)

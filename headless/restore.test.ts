@@ -2,17 +2,17 @@
 import '../src/platform/headless/polyfills'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { patience } from '../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../scripts/lib/pace.mjs'
 import type { NodeRuntime } from '../src/node/runtime'
 import { openNode } from './openNode'
 import { readOptions } from './options'
 import { openStore, startServer } from './server'
 import { freshServerIdentity } from './serverKey'
 import { scratchFolder } from './testing/released'
-import { transfer } from './transfer'
+import { exportOrImport } from './transfer'
 
-const POLL = { timeout: patience(60_000), interval: 50 }
-const SLOW = { tags: 'slow', timeout: patience(120_000) }
+const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
+const SLOW = { tags: 'slow', timeout: scaledTimeout(120_000) }
 
 let output = ''
 let folder = ''
@@ -24,8 +24,8 @@ beforeEach(() => {
 afterEach(() => vi.restoreAllMocks())
 
 const options = (name, ...args) => ({ ...readOptions(['--data', join(folder, name), '--block-interval', '200', ...args], {}), port: 0 })
-const backUp = name => transfer(options(name, '--export', join(folder, 'backup'), '--with-key'))
-const restore = (name, ...args) => transfer(options(name, '--import', join(folder, 'backup'), ...args))
+const backUp = name => exportOrImport(options(name, '--export', join(folder, 'backup'), '--with-key'))
+const restore = (name, ...args) => exportOrImport(options(name, '--import', join(folder, 'backup'), ...args))
 
 async function serve(serverOptions, prepare = () => undefined) {
   let node: NodeRuntime
@@ -52,10 +52,10 @@ async function stopAfter(isLast, act = async () => undefined) {
   const server = await serve(options('first'), store => {
     for (const method of ['castVote', 'commit']) {
       const write = store[method].bind(store)
-      store[method] = async (written, ...rest) => {
+      store[method] = async (written, ...otherArgs) => {
         if (isOver) return method === 'castVote' ? { ok: false, code: 'key-in-use', existing: null } : undefined
         isOver = isLast(written)
-        return write(written, ...rest)
+        return write(written, ...otherArgs)
       }
     }
   })

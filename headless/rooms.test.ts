@@ -16,19 +16,19 @@ import { startServer } from './server'
 import type { RunningServer } from './server'
 
 let root = ''
-const ending: (() => Promise<unknown>)[] = []
+const cleanups: (() => Promise<unknown>)[] = []
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'quorumble-rooms-'))
 })
 afterAll(async () => {
-  for (const end of ending.reverse()) await end()
+  for (const end of cleanups.reverse()) await end()
   await rm(root, { recursive: true, force: true })
 })
 
 async function serve(name: string, ...args: string[]): Promise<{ url: string; server: RunningServer }> {
   const options = readOptions(['--data', join(root, name), '--block-interval', '500', ...args], {})!
   const server = await startServer({ ...options, port: 0 }, openNode, join(root, 'no page'))
-  ending.push(() => server.stop())
+  cleanups.push(() => server.stop())
   return { url: `http://127.0.0.1:${server.port}`, server }
 }
 
@@ -48,13 +48,13 @@ describe('a room with several servers and scripts', () => {
   beforeAll(async () => {
     first = (await serve('first')).url
     script = await startNode({ join: first, name: 'Robo', agent: { script: 'function decide() { return { produce: true, note: "mine" } }' } })
-    ending.push(() => script.stop())
+    cleanups.push(() => script.stop())
   })
 
   it('lets a script follow the chain, submit a transaction and receive events', async () => {
     const server = await get<Status>(`${first}/api/status`)
-    const heard: string[] = []
-    const end = script.subscribe(({ events }) => heard.push(...events.map(({ text }) => text)))
+    const eventTexts: string[] = []
+    const end = script.subscribe(({ events }) => eventTexts.push(...events.map(({ text }) => text)))
     await script.until(({ seat }) => seat.registeredAt !== null)
     const before = script.status().finalHeight
     const sent = await script.submit({ kind: 'transfer', to: server.publicKey, amount: '1500' })
@@ -64,7 +64,7 @@ describe('a room with several servers and scripts', () => {
       () => get<{ items: { name: string; nonce: number }[] }>(`${first}/api/agents`),
       ({ items }) => items.some(({ name, nonce }) => name === 'Robo' && nonce >= 2)
     )
-    expect(heard.length).toBeGreaterThan(0)
+    expect(eventTexts.length).toBeGreaterThan(0)
     end()
     expect((await script.block(1)).ok).toBe(true)
   })
@@ -92,7 +92,7 @@ describe('a room with several servers and scripts', () => {
     const { url } = await serve('elsewhere', '--join', first)
     const agentWith = (...peers: string[]) => startNode({ join: url, name: 'Both', agent: { toml: `peers = ${JSON.stringify(peers)}` } })
     const agent = await agentWith(...relays)
-    ending.push(() => agent.stop())
+    cleanups.push(() => agent.stop())
     await agent.until(({ peers }) => peers.some(peer => peer.peerId === peerId && peer.transport === 'websocket'))
     await expect(agentWith('/no/address')).rejects.toThrow(/relay address under "peers" is invalid/)
   })

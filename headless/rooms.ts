@@ -8,12 +8,12 @@ import { networkIdOf } from '../src/core/signing'
 import { StartError } from './options'
 
 /** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
-const ANSWER_MS = 10_000
+const REQUEST_TIMEOUT_MS = 10_000
 /** How long to keep retrying while the server is starting, and the delay between attempts. */
-const PATIENCE_MS = 30_000
-const AGAIN_MS = 500
+const STARTUP_TIMEOUT_MS = 30_000
+const RETRY_DELAY_MS = 500
 /** Maximum response length in characters. The page applies the same limit. */
-const MAX_ANSWER_LENGTH = 1_000_000
+const MAX_RESPONSE_LENGTH = 1_000_000
 
 export interface Room {
   /** The genesis hash in hex. */
@@ -30,12 +30,12 @@ export interface Room {
  *   the room in the link
  */
 export async function findRoom(address: string): Promise<Room> {
-  const url = addressOf(address)
-  const answer = await ask(new URL('api/bootstrap', url))
+  const url = parseServerAddress(address)
+  const answer = await fetchBootstrap(new URL('api/bootstrap', url))
   const room = readRoom(answer)
   if (room === null) throw new StartError(`${url.origin} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`)
-  const wanted = /^#\/room\/([0-9a-f]{64})/.exec(url.hash)?.[1]
-  if (wanted !== undefined && wanted !== room.networkId)
+  const invitedRoomId = /^#\/room\/([0-9a-f]{64})/.exec(url.hash)?.[1]
+  if (invitedRoomId !== undefined && invitedRoomId !== room.networkId)
     throw new StartError(`The server at ${url.origin} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`)
   return room
 }
@@ -55,29 +55,29 @@ export async function findSharedRoom(addresses: readonly string[]): Promise<Room
   return { ...room, relays: [...new Set(rooms.flatMap(({ relays }) => relays))] }
 }
 
-function addressOf(given: string): URL {
+function parseServerAddress(given: string): URL {
   // Strip the punctuation around an address that was copied from a sentence or an email.
   const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
-  const whole = /^https?:\/\//i.test(text) ? text : `http://${text}`
-  if (!URL.canParse(whole)) throw new StartError(`"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`)
-  return new URL(whole)
+  const withScheme = /^https?:\/\//i.test(text) ? text : `http://${text}`
+  if (!URL.canParse(withScheme)) throw new StartError(`"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`)
+  return new URL(withScheme)
 }
 
-async function ask(url: URL): Promise<string> {
-  const until = Date.now() + PATIENCE_MS
+async function fetchBootstrap(url: URL): Promise<string> {
+  const deadline = Date.now() + STARTUP_TIMEOUT_MS
   for (;;) {
-    const response = await fetch(url, { signal: AbortSignal.timeout(ANSWER_MS) }).catch((error: unknown) => {
+    const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch((error: unknown) => {
       const { cause, message } = error as Error
-      const why = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
-      throw new StartError(`No server responds at ${url.origin} (${why}). Start the server, or check the address.`)
+      const reason = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
+      throw new StartError(`No server responds at ${url.origin} (${reason}). Start the server, or check the address.`)
     })
-    if (response.status !== 503 || Date.now() > until) return response.text()
-    await new Promise(resolve => setTimeout(resolve, AGAIN_MS))
+    if (response.status !== 503 || Date.now() > deadline) return response.text()
+    await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
   }
 }
 
 function readRoom(text: string): Room | null {
-  if (text.length > MAX_ANSWER_LENGTH) return null
+  if (text.length > MAX_RESPONSE_LENGTH) return null
   let answer: { genesis?: unknown; relays?: unknown } | null
   try {
     answer = JSON.parse(text) as typeof answer

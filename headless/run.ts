@@ -2,8 +2,8 @@
  * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
  * codes.
  */
-import { whenLeftByNpm } from '../scripts/lib/leftByNpm.mjs'
-import { DATA_DIRECTORY, HELP, readOptions, StartError } from './options'
+import { onNpmExit } from '../scripts/lib/leftByNpm.mjs'
+import { DEFAULT_DATA_DIRECTORY, HELP, readOptions, StartError } from './options'
 import { startServer } from './server'
 import type { OpenNode, RunningServer } from './server'
 import { banner, pageUrls } from './terminal'
@@ -20,16 +20,16 @@ const STOP_TIMEOUT_MS = 8_000
  * as `--export`.
  * @param dataDirectory the default folder for keys and blocks
  */
-export async function run(openNode: OpenNode, dataDirectory: string = DATA_DIRECTORY): Promise<void> {
+export async function run(openNode: OpenNode, dataDirectory: string = DEFAULT_DATA_DIRECTORY): Promise<void> {
   let server: RunningServer | null = null
-  onEnd(async () => server?.stop())
-  await inOneSentence(async () => {
+  onShutdown(async () => server?.stop())
+  await exitOnStartError(async () => {
     const args = process.argv.slice(2)
     if (args.includes('--version')) return console.log(version)
     const options = readOptions(args, process.env, dataDirectory)
-    if (options === null) return console.log(HELP.replace(DATA_DIRECTORY, dataDirectory))
-    if (options.relive !== null) return console.log(await (await import('./relive')).relive(options, options.relive))
-    if (options.transfer !== null) return console.log(await (await import('./transfer')).transfer(options))
+    if (options === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory))
+    if (options.relive !== null) return console.log(await (await import('./relive')).replayRecording(options, options.relive))
+    if (options.transfer !== null) return console.log(await (await import('./transfer')).exportOrImport(options))
     server = await startServer(options, openNode)
     const terminal = { isTTY: process.stdout.isTTY, columns: process.stdout.columns, forceQr: process.env.QR === '1' }
     console.log(banner({ ...server, urls: pageUrls(options.host, server.port), dataDirectory: options.dataDirectory }, terminal))
@@ -37,7 +37,7 @@ export async function run(openNode: OpenNode, dataDirectory: string = DATA_DIREC
 }
 
 /** Runs `work`. If it throws a StartError, prints the message to stderr and exits with code 1. */
-export async function inOneSentence(work: () => Promise<void>): Promise<void> {
+export async function exitOnStartError(work: () => Promise<void>): Promise<void> {
   try {
     await work()
   } catch (error) {
@@ -51,9 +51,9 @@ export async function inOneSentence(work: () => Promise<void>): Promise<void> {
  * Calls `stop` on a shutdown signal and then exits. Repeated signals are ignored, because a
  * terminal sends Ctrl-C to the whole process group and `npm start` forwards it again.
  */
-export function onEnd(stop: () => Promise<void>): void {
+export function onShutdown(stop: () => Promise<void>): void {
   let stopping = false
-  const end = (): void => {
+  const shutDown = (): void => {
     if (stopping) return
     stopping = true
     setTimeout(() => {
@@ -68,11 +68,11 @@ export function onEnd(stop: () => Promise<void>): void {
       }
     )
   }
-  process.on('SIGINT', end)
-  process.on('SIGTERM', end)
+  process.on('SIGINT', shutDown)
+  process.on('SIGTERM', shutDown)
   // Shut down if `npm start` was killed, because this process would otherwise be orphaned.
-  process.once('disconnect', end)
-  whenLeftByNpm(end)
+  process.once('disconnect', shutDown)
+  onNpmExit(shutDown)
   // The IPC listener alone must not keep an otherwise idle process alive.
   process.channel?.unref()
 }

@@ -85,16 +85,16 @@ describe('startServer', () => {
     const first = await startServer(options(), openWith(1), dist())
     await first.stop()
     port = first.port
-    let during = 0
+    let statusDuringStart = 0
     const server = await startServer(
       options({ port }),
       async (store, given) => {
-        during = (await fetch(`http://127.0.0.1:${port}/healthz`)).status
+        statusDuringStart = (await fetch(`http://127.0.0.1:${port}/healthz`)).status
         return openWith(1)(store, given)
       },
       dist()
     )
-    expect(during).toBe(503)
+    expect(statusDuringStart).toBe(503)
     await server.stop()
   })
 

@@ -3,26 +3,26 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views'
 import { openLevelStore } from '../src/platform/headless/levelStore'
-import { marksInFolder } from '../src/platform/headless/markFiles'
+import { watermarksInFolder } from '../src/platform/headless/markFiles'
 import type { RelayNodeInit } from '../src/platform/headless/relayNode'
-import type { ClassHands } from '../src/node/classroom/classHost'
-import { markName } from '../src/node/disk/markName'
+import type { HostControls } from '../src/node/classroom/classHost'
+import { watermarkFileName } from '../src/node/disk/markName'
 import { StoreError } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
-import { MARKS_FOLDER, reopenRoom, setRoomAside, storeDirectory } from './dataDirectory'
+import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, storeDirectory } from './dataDirectory'
 import { ClassFile } from './classFile'
 import { ClassService } from './classService'
 import { FrontServer } from './frontServer'
 import { createHttpApi } from './httpApi'
 import { createMetrics } from './metrics'
 import { nextRoomOptions, retireRoom, sameRulesOptions } from './newRoom'
-import type { HeadlessNode } from './node'
+import type { ServerNode } from './node'
 import { StartError } from './options'
 import type { ServerOptions } from './options'
 import { RelayGate } from './relayGate'
 import { loadStaticFiles } from './staticFiles'
 import { supervise } from './supervisor'
-import { teacherKey } from './teacherKey'
+import { loadOrCreateTeacherSecret } from './teacherKey'
 import { pageUrls } from './terminal'
 
 /**
@@ -33,10 +33,10 @@ export const DIST = fileURLToPath(new URL('../dist', import.meta.url))
 
 /** A running node and the loopback port of its WebSocket listener. */
 export interface OpenedNode {
-  node: HeadlessNode
+  node: ServerNode
   relayPort: number
   /** Lets a class control the node. If omitted, the node cannot host a class. */
-  hands?: ClassHands
+  controls?: HostControls
 }
 
 export type OpenOptions = ServerOptions & Pick<RelayNodeInit, 'isLocalPort'>
@@ -62,7 +62,7 @@ export interface RunningServer {
  */
 export async function startServer(options: ServerOptions, openNode: OpenNode, dist: string = DIST): Promise<RunningServer> {
   let opened: OpenedNode | null = null
-  const node = (): HeadlessNode | null => opened?.node ?? null
+  const node = (): ServerNode | null => opened?.node ?? null
   const gate = new RelayGate(() => opened?.relayPort ?? null)
   const openBehindGate: OpenNode = (store, roomOptions) => openNode(store, { ...roomOptions, isLocalPort: port => gate.isLocalPort(port) })
   const files = await loadStaticFiles(dist)
@@ -76,17 +76,17 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
     endSupervision = supervise(room, roomOptions, { isClassRunning: () => classroom.isRunning(room.node), replaceRoom })
   }
   const closeRoom = async (): Promise<void> => {
-    const before = opened
+    const previous = opened
     opened = null
     endSupervision?.()
-    await before?.node.stop()
+    await previous?.node.stop()
   }
   /** Sets the room aside, with its keys, and opens another one. */
   const changeRoom = (roomOptions: ServerOptions, afterClosing?: () => Promise<void>): Promise<void> => {
     const change = changing.then(async () => {
       await closeRoom()
       await afterClosing?.()
-      serve(await openOn(await openStore(roomOptions), roomOptions, openBehindGate), roomOptions)
+      serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openBehindGate), roomOptions)
     })
     changing = change.catch(() => undefined)
     return change
@@ -100,7 +100,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const address = (): string => pageUrls(options.host, port)[0]!.replace(/^http:\/\/|\/$/g, '')
   const classroom = new ClassService({
     node,
-    hands: () => opened?.hands ?? null,
+    controls: () => opened?.controls ?? null,
     secret: () => secret,
     address,
     now: () => Date.now(),
@@ -111,8 +111,8 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode
   try {
-    started = await openOn(await openStore(options), options, openBehindGate)
-    secret = await teacherKey(options.dataDirectory).catch(async (error: unknown) => {
+    started = await openNodeOrCloseStore(await openStore(options), options, openBehindGate)
+    secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
       await started.node.stop()
       throw error
     })
@@ -137,7 +137,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
 }
 
 /** Closes the store if the node fails to start, so that the next attempt can open it. */
-async function openOn(store: NodeStore, options: ServerOptions, openNode: OpenNode): Promise<OpenedNode> {
+async function openNodeOrCloseStore(store: NodeStore, options: ServerOptions, openNode: OpenNode): Promise<OpenedNode> {
   try {
     return await openNode(store, options)
   } catch (error) {
@@ -151,7 +151,7 @@ export async function openStore(options: ServerOptions): Promise<NodeStore> {
   else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
   const directory = storeDirectory(options.dataDirectory)
   try {
-    return await openLevelStore(directory, marksInFolder(join(options.dataDirectory, MARKS_FOLDER), markName))
+    return await openLevelStore(directory, watermarksInFolder(join(options.dataDirectory, WATERMARKS_FOLDER), watermarkFileName))
   } catch (error) {
     if (error instanceof StoreError) throw new StartError(error.message)
     throw error

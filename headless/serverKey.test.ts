@@ -20,10 +20,10 @@ afterEach(async () => {
  * Runs only the key handling of a server start.
  * @returns the secret key that the server would use, in hex
  */
-async function start(passphrase: string | null, openKey = false, misread: string[] = []): Promise<string> {
+async function start(passphrase: string | null, openKey = false, legacyPassphrases: string[] = []): Promise<string> {
   const store = await openLevelStore(join(root, 'node'), null)
   try {
-    await openServerKey(store, { dataDirectory: root, passphrase, openKey, misread })
+    await openServerKey(store, { dataDirectory: root, passphrase, openKey, legacyPassphrases })
     return Buffer.from((await store.identity(freshServerIdentity)).secretKey).toString('hex')
   } finally {
     await store.close()
@@ -54,12 +54,12 @@ describe('server key', () => {
     const read = () => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })!
     for (const saved of ['\ufeffGrüße an alle\n', Buffer.from('\ufeffGrüße an alle\r\n', 'utf16le')]) {
       await writeFile(file, saved)
-      const { misread = [], passphrase } = read()
+      const { legacyPassphrases = [], passphrase } = read()
       expect(passphrase).toBe('Grüße an alle')
       // This is how release 9e61ab7 read the passphrase.
       const earlier = (await readFile(file, 'utf8')).split(/\r?\n/, 1)[0]!
       const key = await start(earlier)
-      expect(await start(passphrase, false, [...misread])).toBe(key)
+      expect(await start(passphrase, false, [...legacyPassphrases])).toBe(key)
       expect(await start('Grüße an alle'), 'the key is now encrypted with the correct passphrase').toBe(key)
       expect(await start('Grüße an alle', true)).toBe(key)
     }
@@ -67,7 +67,7 @@ describe('server key', () => {
     expect(read).toThrow(/old encoding.*save it as UTF-8/)
     const key = await start((await readFile(file, 'utf8')).split('\n', 1)[0]!)
     await writeFile(file, 'Grüße an alle\n')
-    expect(await start('Grüße an alle', false, [...read().misread!])).toBe(key)
+    expect(await start('Grüße an alle', false, [...read().legacyPassphrases!])).toBe(key)
   })
 
   it('takes the passphrase from the environment or a file but not both, and rejects an unusable one', async () => {

@@ -13,13 +13,13 @@ import { signTransaction as sign } from '../src/core/signing'
 import { checkName } from '../src/core/names'
 import { readKeyFile, writeKeyFile } from '../src/node/disk/keyFile'
 import { payloadOf } from '../src/node/wishes/payloads'
-import { readWish } from '../src/node/wishes/table'
+import { parseIntent } from '../src/node/wishes/table'
 
 /**
  * The error for transactions that refer to blocks or depend on the state, which only a node can
  * build.
  */
-const BY_A_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'This transaction depends on the chain, so only a node can sign it. Submit it through a running node.' }
+const NEEDS_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'This transaction depends on the chain, so only a node can sign it. Submit it through a running node.' }
 
 const BAD_NETWORK: ApiResult<never> = { ok: false, code: 'bad-network', message: 'The network id must have 64 hex digits. You can get it from /api/status.' }
 
@@ -57,12 +57,12 @@ export function signTransaction({ key, networkId, nonce, intent }: Unsigned): Ap
   if (network?.length !== 32) return BAD_NETWORK
   const { secretKey } = file.value.identity
   const sender = publicKeyOf(secretKey)
-  const wish = readWish(intent, { publicKey: sender, record: null, stateAt: () => null })
-  if (!wish.ok) return wish
-  const { kind } = wish.value
-  if (kind === 'heartbeat' || kind === 'configure' || kind === 'plot' || kind === 'reanchor') return BY_A_NODE
+  const parsed = parseIntent(intent, { publicKey: sender, record: null, stateAt: () => null })
+  if (!parsed.ok) return parsed
+  const { kind } = parsed.value
+  if (kind === 'heartbeat' || kind === 'configure' || kind === 'plot' || kind === 'reanchor') return NEEDS_NODE
   // None of the remaining kinds refers to a block or an epoch, so placeholders are safe here.
-  const composed = payloadOf(wish.value, null as unknown as BlockEntry, 0)
+  const composed = payloadOf(parsed.value, null as unknown as BlockEntry, 0)
   if (!composed.ok) return { ok: false, code: composed.code, message: composed.detail }
   const { transaction, fee = 0n, payload } = composed.value
   return { ok: true, value: toHex(encode(Transaction, sign(network, { kind: transaction, sender, nonce, fee, payload }, createSigner(secretKey)))) }

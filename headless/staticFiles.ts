@@ -15,7 +15,7 @@ const MAX_BYTES = 64 * 1024 * 1024
 /** Below this size, gzip enlarges a file or saves less than one packet. */
 const MIN_GZIP_BYTES = 512
 
-const TYPES: Record<string, string> = {
+const CONTENT_TYPES: Record<string, string> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.mjs': 'text/javascript; charset=utf-8',
@@ -32,9 +32,9 @@ const TYPES: Record<string, string> = {
   '.txt': 'text/plain; charset=utf-8'
 }
 /** These formats are already compressed. */
-const PACKED = new Set(['.png', '.jpg', '.webp', '.woff2', '.ico'])
+const COMPRESSED_EXTENSIONS = new Set(['.png', '.jpg', '.webp', '.woff2', '.ico'])
 /** Vite puts a content hash into the name of every file under assets/. */
-const HASHED = /^\/assets\/.+-[\w-]{8,}\.\w+$/
+const HASHED_ASSET = /^\/assets\/.+-[\w-]{8,}\.\w+$/
 
 export interface StaticFile {
   bytes: Buffer
@@ -58,7 +58,7 @@ export interface StaticFile {
 export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<string, StaticFile>> {
   const files = new Map<string, StaticFile>()
   let bytes = 0
-  for (const path of await list(folder)) {
+  for (const path of await listFiles(folder)) {
     const url = `/${relative(folder, path).split(sep).join('/')}`
     const content = await readFile(path)
     bytes += content.length
@@ -74,24 +74,24 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
  * Lists regular files recursively. Skips symbolic links and dotfiles, such as the build manifest,
  * which must not be served.
  */
-async function list(folder: string): Promise<string[]> {
-  const there = await stat(folder).catch(() => null)
-  if (!there?.isDirectory()) return []
+async function listFiles(folder: string): Promise<string[]> {
+  const stats = await stat(folder).catch(() => null)
+  if (!stats?.isDirectory()) return []
   const entries = await readdir(folder, { withFileTypes: true })
-  const seen = entries.filter(entry => !entry.name.startsWith('.'))
-  const nested = await Promise.all(seen.filter(entry => entry.isDirectory()).map(entry => list(join(folder, entry.name))))
-  return [...seen.filter(entry => entry.isFile()).map(entry => join(folder, entry.name)), ...nested.flat()]
+  const visible = entries.filter(entry => !entry.name.startsWith('.'))
+  const nested = await Promise.all(visible.filter(entry => entry.isDirectory()).map(entry => listFiles(join(folder, entry.name))))
+  return [...visible.filter(entry => entry.isFile()).map(entry => join(folder, entry.name)), ...nested.flat()]
 }
 
 function staticFile(url: string, bytes: Buffer): StaticFile {
   const extension = extname(url)
-  let packing: Promise<Buffer | null> | null = null
-  const worthIt = bytes.length >= MIN_GZIP_BYTES && !PACKED.has(extension)
+  let compression: Promise<Buffer | null> | null = null
+  const isCompressible = bytes.length >= MIN_GZIP_BYTES && !COMPRESSED_EXTENSIONS.has(extension)
   return {
     bytes,
-    type: TYPES[extension] ?? 'application/octet-stream',
+    type: CONTENT_TYPES[extension] ?? 'application/octet-stream',
     etag: createHash('sha256').update(bytes).digest('hex').slice(0, 32),
-    immutable: HASHED.test(url),
-    gzipped: () => (packing ??= worthIt ? promisify(gzip)(bytes, { level: 9 }) : Promise.resolve(null))
+    immutable: HASHED_ASSET.test(url),
+    gzipped: () => (compression ??= isCompressible ? promisify(gzip)(bytes, { level: 9 }) : Promise.resolve(null))
   }
 }

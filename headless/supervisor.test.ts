@@ -6,7 +6,7 @@ import '../src/platform/headless/polyfills'
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { patience } from '../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../scripts/lib/pace.mjs'
 import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '../src/node/recovery/newRoomPolicy'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms } from './dataDirectory'
 import { forceRestart } from './forcedRestart'
@@ -19,7 +19,7 @@ import { supervise } from './supervisor'
 import { fakeStatus } from './testing/fakeNode'
 import { scratchFolder } from './testing/released'
 
-const POLL = { timeout: patience(20_000), interval: 50 }
+const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 const paused = { since: 0, missing: [{ publicKey: 'aa', name: 'Ada' }], newcomers: 1 }
 const own = { ...fakeStatus, room: { ...fakeStatus.room, authority: { publicKey: 'bb', name: 'Lighthouse', mine: true } } }
 

@@ -1,14 +1,14 @@
 /**
  * Watches one room for the operator: reports pauses, runs `--re-anchor` and asks for a new room.
  */
-import type { ClassHands } from '../src/node/classroom/classHost'
+import type { HostControls } from '../src/node/classroom/classHost'
 import type { Status } from '../src/bridge/views'
 import { shouldStartNewRoom } from '../src/node/recovery/newRoomPolicy'
 import { forceRestart } from './forcedRestart'
 import { mayReplaceRoom } from './newRoom'
 import type { ServerOptions } from './options'
 import { PauseReporter } from './pauseReporter'
-import type { HeadlessNode } from './node'
+import type { ServerNode } from './node'
 
 /** How often the room's status is read. */
 const WATCH_MS = 1000
@@ -19,10 +19,10 @@ interface Host {
 }
 
 /** @returns a function that ends the supervision */
-export function supervise({ node, hands }: { node: HeadlessNode; hands?: ClassHands }, options: ServerOptions, host: Host): () => void {
+export function supervise({ node, controls }: { node: ServerNode; controls?: HostControls }, options: ServerOptions, host: Host): () => void {
   const ended = new AbortController()
-  if (options.reanchor && hands !== undefined)
-    forceRestart(node, intent => hands.submit(intent), ended.signal).then(console.log, (error: unknown) => {
+  if (options.reanchor && controls !== undefined)
+    forceRestart(node, intent => controls.submit(intent), ended.signal).then(console.log, (error: unknown) => {
       if (!ended.signal.aborted) console.error(error)
     })
   const reporter = new PauseReporter(status => mayReplaceRoom(status, options))

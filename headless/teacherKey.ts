@@ -6,15 +6,15 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-const FILE = 'teacher'
-const SECRET = /^[\w-]{22}$/
+const FILE_NAME = 'teacher'
+const SECRET_PATTERN = /^[\w-]{22}$/
 /** Long enough to be unguessable, and short enough to copy by hand. */
 const SECRET_BYTES = 16
 
-export async function teacherKey(dataDirectory: string): Promise<string> {
-  const path = join(dataDirectory, FILE)
-  const kept = await readFile(path, 'utf8').catch(() => '')
-  if (SECRET.test(kept.trim())) return kept.trim()
+export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {
+  const path = join(dataDirectory, FILE_NAME)
+  const stored = await readFile(path, 'utf8').catch(() => '')
+  if (SECRET_PATTERN.test(stored.trim())) return stored.trim()
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   await mkdir(dataDirectory, { recursive: true })
   await writeFile(path, `${secret}\n`, { mode: 0o600 })
@@ -23,7 +23,7 @@ export async function teacherKey(dataDirectory: string): Promise<string> {
 
 /** Compares in constant time. A missing or malformed secret matches nothing. */
 export function isTeacher(secret: string | null, given: unknown): boolean {
-  if (secret === null || !SECRET.test(secret) || typeof given !== 'string') return false
-  const [expected, told] = [Buffer.from(secret), Buffer.from(given)]
-  return expected.length === told.length && timingSafeEqual(expected, told)
+  if (secret === null || !SECRET_PATTERN.test(secret) || typeof given !== 'string') return false
+  const [expected, actual] = [Buffer.from(secret), Buffer.from(given)]
+  return expected.length === actual.length && timingSafeEqual(expected, actual)
 }

@@ -2,7 +2,7 @@ import { mkdtemp, rm, truncate, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { textIn, textOf } from './textFile'
+import { readOptionalTextFile, readTextFile } from './textFile'
 
 let folder = ''
 beforeAll(async () => {
@@ -17,15 +17,15 @@ async function saved(content: string | Uint8Array): Promise<string> {
 }
 
 it('reads a UTF-16 file saved by Windows, and rejects a legacy encoding', async () => {
-  expect(await textIn(await saved(Buffer.from('\uFEFF{ "name": "Zoë" }\r\n', 'utf16le')))).toBe('{ "name": "Zoë" }\n')
-  await expect(textIn(await saved(Buffer.from('{ "name": "Zoë" }', 'latin1')))).rejects.toThrow(/miner.key is saved in an old encoding/)
+  expect(await readOptionalTextFile(await saved(Buffer.from('\uFEFF{ "name": "Zoë" }\r\n', 'utf16le')))).toBe('{ "name": "Zoë" }\n')
+  await expect(readOptionalTextFile(await saved(Buffer.from('{ "name": "Zoë" }', 'latin1')))).rejects.toThrow(/miner.key is saved in an old encoding/)
 })
 
 it('rejects an oversized file before reading it, and distinguishes a missing file from an unreadable one', async () => {
   const path = await saved('')
   await truncate(path, 2 ** 40)
-  await expect(textOf(path)).rejects.toThrow('larger than 1 MiB')
-  expect(await textIn(join(folder, 'none'))).toBeNull()
-  await expect(textOf(join(folder, 'none'))).rejects.toThrow(/none cannot be read \(ENOENT\)/)
-  await expect(textOf(folder)).rejects.toThrow(/cannot be read \(EISDIR\)/)
+  await expect(readTextFile(path)).rejects.toThrow('larger than 1 MiB')
+  expect(await readOptionalTextFile(join(folder, 'none'))).toBeNull()
+  await expect(readTextFile(join(folder, 'none'))).rejects.toThrow(/none cannot be read \(ENOENT\)/)
+  await expect(readTextFile(folder)).rejects.toThrow(/cannot be read \(EISDIR\)/)
 })

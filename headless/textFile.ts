@@ -3,7 +3,7 @@
  * encoding that editors commonly save.
  */
 import { readFile, stat } from 'node:fs/promises'
-import { fileText, notUnicode } from '../src/bridge/fileText'
+import { decodeTextFile, notUnicodeMessage } from '../src/bridge/fileText'
 import { StartError } from './options'
 
 /** Maximum file size. Configurations, scripts and keys are far smaller. */
@@ -13,11 +13,11 @@ const MAX_FILE_BYTES = 1024 * 1024
  * @returns null if the file does not exist
  * @throws StartError if the file is unreadable, too large or in a legacy encoding
  */
-export async function textIn(file: string): Promise<string | null> {
+export async function readOptionalTextFile(file: string): Promise<string | null> {
   try {
     if ((await stat(file)).size > MAX_FILE_BYTES) throw new StartError(`${file} is larger than 1 MiB, which is too large for a configuration, script or key. Check the path.`)
-    const text = fileText(await readFile(file))
-    if (text === null) throw new StartError(notUnicode(file))
+    const text = decodeTextFile(await readFile(file))
+    if (text === null) throw new StartError(notUnicodeMessage(file))
     return text
   } catch (error) {
     if (error instanceof StartError) throw error
@@ -28,8 +28,8 @@ export async function textIn(file: string): Promise<string | null> {
 }
 
 /** Like `readOptionalTextFile`, but also throws a StartError if the file does not exist. */
-export async function textOf(file: string): Promise<string> {
-  const text = await textIn(file)
+export async function readTextFile(file: string): Promise<string> {
+  const text = await readOptionalTextFile(file)
   if (text === null) throw new StartError(`${file} cannot be read (ENOENT). Check that the file exists.`)
   return text
 }

@@ -7,11 +7,11 @@ import { publicKeyOf } from '../src/core/crypto/ed25519'
 import { Genesis } from '../src/core/schema'
 import { firstGenesis } from './firstGenesis'
 import { readOptions, StartError } from './options'
-import { relive } from './relive'
+import { replayRecording } from './relive'
 import { openStore } from './server'
 import { freshServerIdentity } from './serverKey'
-import { transfer } from './transfer'
-import { writeDown } from './writeDown'
+import { exportOrImport } from './transfer'
+import { recordToFile } from './writeDown'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-transfer-'))
 const path = (name: string) => join(folder, name)
@@ -32,7 +32,7 @@ async function withRoom(name: string) {
   await store.close()
   return secretKey
 }
-const keyIn = async (name: string) => {
+const storedKey = async (name: string) => {
   const store = await openStore(options(name))
   const { secretKey } = await store.identity(freshServerIdentity)
   await store.close()
@@ -41,18 +41,18 @@ const keyIn = async (name: string) => {
 
 beforeAll(async () => {
   await withRoom('first')
-  await transfer(options('first', '--export', file, '--with-key'))
+  await exportOrImport(options('first', '--export', file, '--with-key'))
 })
 
 it('does not import over a different room, and keeps its key, unless --new-network sets it aside', async () => {
   const key = await withRoom('another')
-  const refused = await transfer(options('another', '--import', file)).catch((error: unknown) => error)
-  expect(refused).toBeInstanceOf(StartError)
-  expect((refused as StartError).message).toMatch(/a different room and its key\. .*--data.*--new-network/)
-  expect(await keyIn('another')).toEqual(key)
+  const rejection = await exportOrImport(options('another', '--import', file)).catch((error: unknown) => error)
+  expect(rejection).toBeInstanceOf(StartError)
+  expect((rejection as StartError).message).toMatch(/a different room and its key\. .*--data.*--new-network/)
+  expect(await storedKey('another')).toEqual(key)
 
-  expect(await transfer(options('another', '--import', file, '--new-network'))).toMatch(/^Imported the node/)
-  expect(await keyIn('another')).toEqual(await keyIn('first'))
+  expect(await exportOrImport(options('another', '--import', file, '--new-network'))).toMatch(/^Imported the node/)
+  expect(await storedKey('another')).toEqual(await storedKey('first'))
   expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
 })
 
@@ -61,8 +61,8 @@ it('transfers the vote records of a node that was stopped in the middle of a rou
   const store = await openStore(options('first'))
   await store.castVote(row, [])
   await store.close()
-  await transfer(options('first', '--export', path('open.file'), '--with-key'))
-  expect(await transfer(options('moved', '--import', path('open.file')))).not.toContain('--re-anchor')
+  await exportOrImport(options('first', '--export', path('open.file'), '--with-key'))
+  expect(await exportOrImport(options('moved', '--import', path('open.file')))).not.toContain('--re-anchor')
   const moved = await openStore(options('moved'))
   expect((await moved.load())!.votes).toEqual([row])
   await moved.close()
@@ -72,19 +72,19 @@ it('rejects an invalid or oversized file before setting any room aside', async (
   await withRoom('kept')
   const wrong = path('wrong')
   writeFileSync(wrong, 'no node')
-  await expect(transfer(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow('This is no exported node')
+  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow('This is no exported node')
   truncateSync(wrong, 2 ** 40)
-  await expect(transfer(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(/larger than 256 MiB/)
-  await expect(relive(options('kept'), wrong)).rejects.toThrow(/longer than 64 MiB, so this is another kind of file/)
+  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(/larger than 256 MiB/)
+  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(/longer than 64 MiB, so this is another kind of file/)
   writeFileSync(wrong, 'no recording\n')
-  await expect(relive(options('kept'), wrong)).rejects.toThrow(`${wrong}: Line 1 is none of a recording.`)
-  await expect(relive(options('kept'), path('nowhere'))).rejects.toThrow(/cannot be read \(ENOENT\)/)
+  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(`${wrong}: Line 1 is none of a recording.`)
+  await expect(replayRecording(options('kept'), path('nowhere'))).rejects.toThrow(/cannot be read \(ENOENT\)/)
   expect(readdirSync(path('kept')).filter(name => name.startsWith('node-until-'))).toEqual([])
 })
 
 it('creates the folder of a recording, and fails immediately if the file cannot be created', () => {
-  const life = path('lives/today/server.jsonl')
-  writeDown(life)
-  expect(existsSync(life)).toBe(true)
-  expect(() => writeDown(join(file, 'life'))).toThrow(/The recording cannot be written to .*\. Give --record another file\./)
+  const recording = path('lives/today/server.jsonl')
+  recordToFile(recording)
+  expect(existsSync(recording)).toBe(true)
+  expect(() => recordToFile(join(file, 'life'))).toThrow(/The recording cannot be written to .*\. Give --record another file\./)
 })

@@ -9,13 +9,13 @@ import { StartError } from './options'
  * recording with the same name is renamed instead of overwritten, since it may still be needed.
  * @throws StartError if the file cannot be created
  */
-export function writeDown(file: string): ReturnType<typeof createRecorder> {
-  const stream = createWriteStream(file, { fd: openNew(file) })
+export function recordToFile(file: string): ReturnType<typeof createRecorder> {
+  const stream = createWriteStream(file, { fd: createRecordingFile(file) })
   stream.on('error', error => console.error(`Recording to ${file} has stopped: ${error.message}`))
   return createRecorder(line => void stream.write(`${line}\n`))
 }
 
-function openNew(file: string): number {
+function createRecordingFile(file: string): number {
   try {
     mkdirSync(dirname(file), { recursive: true })
     if (existsSync(file)) renameSync(file, `${file}.${Math.floor(statSync(file).mtimeMs)}`)

@@ -5,7 +5,7 @@ import { ensureSpin } from '../scripts/lib/spin.mjs'
 import { BUGS, CONFIGURATIONS } from './configurations'
 import type { Configuration } from './configurations'
 import type { Trace } from './recorder'
-import { folderOf, follow, search } from './spin'
+import { folderOf, checkTrace, search } from './spin'
 import { record, TRACE_SCENARIOS } from './traces'
 import type { TraceScenario } from './traces'
 
@@ -38,7 +38,7 @@ function traceChecks(scenario: TraceScenario): Check[] {
     claim: 'the model allows every step',
     replay,
     run(name) {
-      const { result, detail } = follow(name, trace())
+      const { result, detail } = checkTrace(name, trace())
       const missing = scenario.expects.filter(kind => !trace().events.some(event => event[0] === kind))
       if (missing.length > 0) return { ok: false, detail: `the run has no ${missing.join(' or ')} event; adjust its scenario in model/traces.ts` }
       return { ok: result === 'accepted', detail: `${result}: ${detail}` }
@@ -49,7 +49,7 @@ function traceChecks(scenario: TraceScenario): Check[] {
     claim: `the corrupted trace is rejected at ${rejectedAt}`,
     replay,
     run(name) {
-      const { result, detail } = follow(name, { ...trace(), events: apply(trace().events) })
+      const { result, detail } = checkTrace(name, { ...trace(), events: apply(trace().events) })
       return { ok: result === 'rejected' && detail.includes(` ${rejectedAt}(`), detail: `${result}: ${detail}` }
     }
   }))

@@ -3,9 +3,9 @@ import { toHex } from '../src/core/bytes'
 import type { BlockEntry } from '../src/core/chain/blockTree'
 import { decode } from '../src/core/codec'
 import { GOODBYE } from '../src/core/consensus/rest'
-import { restOfText } from '../src/core/consensus/restRow'
+import { decodeAbstention } from '../src/core/consensus/restRow'
 import type { VoteRow } from '../src/core/consensus/voteGuard'
-import { ReanchorPayload, REST_OVER } from '../src/core/schema'
+import { ReanchorPayload, ABSTENTION_RELEASE } from '../src/core/schema'
 import { TX_REANCHOR } from '../src/core/state/transactions'
 import type { ValidatorSet } from '../src/core/state/worldState'
 import type { CoreEvent } from '../src/node/messages'
@@ -54,7 +54,7 @@ export class Recorder {
       if (from !== AUTHORITY || !decoded.ok || decoded.value.kind !== 'rest') return
       const { what, about, height } = decoded.value.value
       const node = this.#keys.indexOf(toHex(about))
-      if (what !== REST_OVER || this.#goodbyes.get(node) !== height) return
+      if (what !== ABSTENTION_RELEASE || this.#goodbyes.get(node) !== height) return
       this.#goodbyes.delete(node)
       this.#events.push(['RELEASE', node, 0, 0])
     }
@@ -98,7 +98,7 @@ export class Recorder {
     }
     // The model derives the authority's own abstention from its votes.
     if (kind !== 'rest' || node === AUTHORITY) return
-    const { from, until } = restOfText(hash)
+    const { from, until } = decodeAbstention(hash)
     if (until === GOODBYE) this.#goodbyes.set(node, from)
     this.#events.push(until === 0 ? ['RESUME', node, 0, 0] : ['ABSTAIN', node, from, until === GOODBYE ? 'GOODBYE' : until])
   }

@@ -60,7 +60,7 @@ export function search(name: string, configuration: Configuration, bug?: Bug): V
  * Checks a trace against the model. A trace is deterministic, so spin's interpreter follows it
  * without a search.
  */
-export function follow(name: string, { network, events }: Trace): Verdict {
+export function checkTrace(name: string, { network, events }: Trace): Verdict {
   const run = prepare(name, 'conformance.pml', {
     'parameters.h': parametersHeader(network),
     'setup.h': setupHeader(network),

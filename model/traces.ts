@@ -33,7 +33,7 @@ export const TRACE_SCENARIOS: readonly TraceScenario[] = [
     name: 'partition',
     nodes: 6,
     play({ sim, pass }) {
-      const cut = sim.split([3, 4, 5])
+      const cut = sim.partition([3, 4, 5])
       pass(16)
       sim.heal(cut)
       pass(12)

@@ -5,17 +5,17 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../src/agent/config/config'
-import { CONFIG_KEYS, pathOf } from '../src/agent/config/schema'
+import { CONFIG_KEYS, configKeyPath } from '../src/agent/config/schema'
 import type { ConfigKey, Effect } from '../src/agent/config/schema'
 
-const EFFECTS: Record<Effect, string> = { 'next-block': 'next own block', 'next-height': 'next height', 'next-start': 'next start' }
+const EFFECT_TEXT: Record<Effect, string> = { 'next-block': 'next own block', 'next-height': 'next height', 'next-start': 'next start' }
 
-function values({ kind }: ConfigKey): string {
+function allowedValuesText({ kind }: ConfigKey): string {
   switch (kind.type) {
     case 'milli':
-      return `${kind.least / 1000} … ${kind.most / 1000}${kind.unit === '' ? '' : ` ${kind.unit}`}`
+      return `${kind.min / 1000} … ${kind.max / 1000}${kind.unit === '' ? '' : ` ${kind.unit}`}`
     case 'integer':
-      return `${kind.least} … ${kind.most}${kind.unit === '' ? '' : ` ${kind.unit}`}`
+      return `${kind.min} … ${kind.max}${kind.unit === '' ? '' : ` ${kind.unit}`}`
     case 'choice':
       return kind.options.join(', ')
     case 'choices':
@@ -23,7 +23,7 @@ function values({ kind }: ConfigKey): string {
     case 'personality':
       return `${kind.options.join(', ')}, or a table`
     case 'addresses':
-      return `at most ${kind.most} multiaddrs`
+      return `at most ${kind.max} multiaddrs`
     case 'toggle':
       return 'true, false'
     case 'text':
@@ -31,7 +31,7 @@ function values({ kind }: ConfigKey): string {
   }
 }
 
-function without(key: ConfigKey): string {
+function defaultValueText(key: ConfigKey): string {
   const value = key.get(DEFAULT_CONFIG) as string | number | boolean | null | string[]
   if (value === null) return 'the node chooses'
   if (Array.isArray(value)) return 'none'
@@ -39,7 +39,7 @@ function without(key: ConfigKey): string {
 }
 
 it('docs/AGENTS.md lists every configuration key with its range, default and effect', () => {
-  const rows = CONFIG_KEYS.map(key => `| \`${pathOf(key)}\` | ${values(key)} | ${without(key)} | ${EFFECTS[key.effect]} |`)
+  const rows = CONFIG_KEYS.map(key => `| \`${configKeyPath(key)}\` | ${allowedValuesText(key)} | ${defaultValueText(key)} | ${EFFECT_TEXT[key.effect]} |`)
   const text = readFileSync(new URL('../docs/AGENTS.md', import.meta.url), 'utf8')
   const found = text.split('\n').filter(line => line.startsWith('| `'))
   expect(found).toEqual(rows)

@@ -4,10 +4,10 @@
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { askAll, pageOf } from './lib/apiPage'
+import { collectApiExamples, renderApiPage } from './lib/apiPage'
 
 const { values } = parseArgs({ options: { write: { type: 'boolean', default: false } } })
-const page = await pageOf(await askAll())
+const page = await renderApiPage(await collectApiExamples())
 if (values.write) writeFileSync(new URL('../docs/API.md', import.meta.url), page)
 else console.log(page)
 process.exit(0)

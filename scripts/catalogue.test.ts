@@ -11,7 +11,7 @@ import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import * as lightSchema from '../src/core/light/schema'
 import { genesisTrust, lightNetwork, verifyStateHeader } from '../src/core/light/stateHeader'
-import { judgeBlockWitness, openBlockWitness } from '../src/core/proof/blockWitness'
+import { reexecuteBlock, openBlockWitness } from '../src/core/proof/blockWitness'
 import * as proofSchema from '../src/core/proof/schema'
 import { parseSubject } from '../src/core/proof/subject'
 import { openProof } from '../src/core/proof/verify'
@@ -25,27 +25,27 @@ import * as syncSchema from '../src/core/sync/messages'
 import { sampleOf } from '../src/core/testing/sample'
 import type { Draw } from '../src/core/testing/sample'
 import { decodeMessage, encodeMessage, MESSAGES } from '../src/core/wire'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
-import { makeCatalogue, MESSAGE_NAMES, RECORD_NAMES, TRANSACTION_NAMES } from './lib/catalogue/catalogue'
-import { makeExamples } from './lib/catalogue/examples'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { buildCatalogue, MESSAGE_NAMES, RECORD_NAMES, TRANSACTION_NAMES } from './lib/catalogue/catalogue'
+import { buildExamples } from './lib/catalogue/examples'
 import { isContainer, OFFSET, spansOf } from './lib/catalogue/layout'
-import { RECORDS_MEAN, TRANSACTIONS_MEAN } from './lib/catalogue/meanings'
-import { dataOf, pageOf } from './lib/catalogue/page'
+import { RECORD_MEANINGS, TRANSACTION_MEANINGS } from './lib/catalogue/meanings'
+import { renderCatalogueJson, renderMessagesPage } from './lib/catalogue/page'
 
-const examples = makeExamples()
-const catalogue = makeCatalogue(examples)
+const examples = buildExamples()
+const catalogue = buildCatalogue(examples)
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8')
 const entryOf = (name: string) => catalogue.entries.find(entry => entry.name === name)!
 
 /** Every exported container schema, with its name. */
-const exported = Object.entries({ ...lightSchema, ...proofSchema, ...witnessReplySchema, ...coreSchema, ...witnessSchema, ...syncSchema }).filter(
+const exportedSchemas = Object.entries({ ...lightSchema, ...proofSchema, ...witnessReplySchema, ...coreSchema, ...witnessSchema, ...syncSchema }).filter(
   ([, schema]) => isContainer(schema)
 )
 const payloads = transactionKinds().flatMap(({ payload }) => (payload === null ? [] : [payload as unknown]))
 const messages = MESSAGE_NAMES.map(name => MESSAGES[name].schema as unknown)
-const records = RECORD_NAMES.map(name => RECORDS_MEAN[name].schema as unknown)
+const records = RECORD_NAMES.map(name => RECORD_MEANINGS[name].schema as unknown)
 
-const drawn = fc.gen().map(
+const drawArbitrary = fc.gen().map(
   (g): Draw =>
     below =>
       g(fc.nat, { max: below - 1 })
@@ -53,19 +53,19 @@ const drawn = fc.gen().map(
 
 describe('message catalogue', () => {
   it('matches the committed files that `npm run catalogue -- --write` generates', () => {
-    expect(read('docs/MESSAGES.md') === pageOf(catalogue), 'docs/MESSAGES.md is out of date: run "npm run catalogue -- --write"').toBe(true)
-    expect(read('src/app/screens/learn/catalogue.json') === dataOf(catalogue), 'catalogue.json is out of date: run "npm run catalogue -- --write"').toBe(true)
+    expect(read('docs/MESSAGES.md') === renderMessagesPage(catalogue), 'docs/MESSAGES.md is out of date: run "npm run catalogue -- --write"').toBe(true)
+    expect(read('src/app/screens/learn/catalogue.json') === renderCatalogueJson(catalogue), 'catalogue.json is out of date: run "npm run catalogue -- --write"').toBe(true)
   })
 
   it('lists exactly the messages, transaction kinds and exported schemas', () => {
     expect(catalogue.entries.map(({ name }) => name).sort()).toEqual([...MESSAGE_NAMES, ...TRANSACTION_NAMES, ...RECORD_NAMES].sort())
-    const kinds = TRANSACTION_NAMES.map(name => TRANSACTIONS_MEAN[name].kind as number)
+    const kinds = TRANSACTION_NAMES.map(name => TRANSACTION_MEANINGS[name].kind as number)
     expect(kinds.sort((a, b) => a - b)).toEqual(transactionKinds().map(({ kind }) => kind))
     const known = new Set([...messages, ...payloads, ...records])
-    expect(exported.filter(([, schema]) => !known.has(schema)).map(([name]) => name)).toEqual([])
-    const named = new Set(exported.map(([, schema]) => schema as unknown))
-    expect(RECORD_NAMES.filter(name => !named.has(RECORDS_MEAN[name].schema))).toEqual([])
-    for (const name of RECORD_NAMES) expect(exported.find(([, schema]) => schema === RECORDS_MEAN[name].schema)?.[0], 'the entry has the name of its schema').toBe(name)
+    expect(exportedSchemas.filter(([, schema]) => !known.has(schema)).map(([name]) => name)).toEqual([])
+    const named = new Set(exportedSchemas.map(([, schema]) => schema as unknown))
+    expect(RECORD_NAMES.filter(name => !named.has(RECORD_MEANINGS[name].schema))).toEqual([])
+    for (const name of RECORD_NAMES) expect(exportedSchemas.find(([, schema]) => schema === RECORD_MEANINGS[name].schema)?.[0], 'the entry has the name of its schema').toBe(name)
   })
 
   it('describes each entry and its sender, and cites only rules that docs/PROTOCOL.md defines', () => {
@@ -103,7 +103,7 @@ describe('message catalogue', () => {
 /**
  * Encodes a leaf value. It deliberately avoids the codec, so that the test is an independent check.
  */
-function bytesOf(value: unknown, size: number): Uint8Array {
+function referenceEncoding(value: unknown, size: number): Uint8Array {
   if (value instanceof Uint8Array) return value
   if (typeof value === 'bigint') return u64le(value)
   if (typeof value === 'number') return size === 8 ? u64le(value) : u32le(value).subarray(0, size)
@@ -111,18 +111,18 @@ function bytesOf(value: unknown, size: number): Uint8Array {
   return new Uint8Array(0)
 }
 
-const at = (value: unknown, path: string): unknown => path.split('/').reduce((part, step) => (part as Record<string, unknown>)[step], value)
+const valueAtPath = (value: unknown, path: string): unknown => path.split('/').reduce((part, step) => (part as Record<string, unknown>)[step], value)
 
 describe('byte spans', () => {
-  it.each(exported)('cover an encoded %s without gaps, and each holds the value at its path', (_, schema) => {
+  it.each(exportedSchemas)('cover an encoded %s without gaps, and each holds the value at its path', (_, schema) => {
     const codec = schema as unknown as Schema<unknown>
     fc.assert(
-      fc.property(drawn, draw => {
+      fc.property(drawArbitrary, draw => {
         const value = sampleOf(schema, draw)
         const bytes = encode(codec, value)
         const spans = spansOf(schema, bytes, new Map())
         expect(toHex(concat(...spans.map(span => span.bytes)))).toBe(toHex(bytes))
-        for (const { path, type, bytes: own } of spans) if (type !== OFFSET) expect(toHex(own), path).toBe(toHex(bytesOf(at(value, path), own.length)))
+        for (const { path, type, bytes: spanBytes } of spans) if (type !== OFFSET) expect(toHex(spanBytes), path).toBe(toHex(referenceEncoding(valueAtPath(value, path), spanBytes.length)))
       }),
       { numRuns: 20 }
     )
@@ -138,15 +138,15 @@ describe('catalogue examples', () => {
   const { rules, messages: traffic } = examples
   const { networkId, genesis } = rules
   const light = lightNetwork(genesis)
-  const holds = (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => verifyZip215({ publicKey, message, signature })
+  const verifies = (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => verifyZip215({ publicKey, message, signature })
 
   it('have valid signatures on all signed messages', () => {
     const { announce, vote, presence, opinion, certificate } = traffic
     const { header } = announce
-    expect(holds(header.proposer, proposalBytes(networkId, blockHash(networkId, header)), announce.signature)).toBe(true)
-    expect(holds(vote.voter, voteBytes(networkId, vote), vote.signature)).toBe(true)
-    expect(holds(presence.sender, presenceBytes(networkId, presence), presence.signature)).toBe(true)
-    expect(holds(opinion.agent, opinionBytes(networkId, opinion), opinion.signature)).toBe(true)
+    expect(verifies(header.proposer, proposalBytes(networkId, blockHash(networkId, header)), announce.signature)).toBe(true)
+    expect(verifies(vote.voter, voteBytes(networkId, vote), vote.signature)).toBe(true)
+    expect(verifies(presence.sender, presenceBytes(networkId, presence), presence.signature)).toBe(true)
+    expect(verifies(opinion.agent, opinionBytes(networkId, opinion), opinion.signature)).toBe(true)
     for (const each of [certificate, ...announce.parentCertificate, ...traffic.rangeReply.certificate]) {
       expect(inspectCertificate(each)).toBeNull()
       expect(certificateChecks(networkId, each).map(check => verifyZip215(check))).toEqual([true, true, true])
@@ -154,7 +154,7 @@ describe('catalogue examples', () => {
   })
 
   it('include a valid state header, agent record proof and block witness', () => {
-    const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+    const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
     const [header] = traffic.stateHeaderReply.headers
     expect(verifyStateHeader(light, genesisTrust(genesis), header!, verifier).ok).toBe(true)
     const subject = parseSubject(fromUtf8(traffic.proofRequest.subject))
@@ -162,21 +162,21 @@ describe('catalogue examples', () => {
     expect(opened).toMatchObject({ ok: true, value: { value: { nonce: 1, publicKey: traffic.transaction.sender } } })
     const [found] = traffic.witnessReply.found
     expect(openBlockWitness(rules, traffic.witnessRequest, found!).ok).toBe(true)
-    expect(judgeBlockWitness(rules, found!, check => verifyZip215(check))).toMatchObject({ ok: true, value: { height: 1, transactions: 1, finding: null } })
+    expect(reexecuteBlock(rules, found!, check => verifyZip215(check))).toMatchObject({ ok: true, value: { height: 1, transactions: 1, finding: null } })
   })
 
   it('include a state chunk that matches the manifest', () => {
     const { headers, manifest } = traffic.manifestReply
     const opened = readManifest(manifest, headers[0]!.header.stateRoot)
     if (!opened.ok) throw new Error(opened.code)
-    const [place] = opened.value.places
-    expect(place!.root).toBe(toHex(traffic.chunksRequest.roots[0]!))
-    expect(readChunk(place!, traffic.chunksReply.chunks[0]!).ok).toBe(true)
+    const [chunk] = opened.value.chunkRefs
+    expect(chunk!.root).toBe(toHex(traffic.chunksRequest.roots[0]!))
+    expect(readChunk(chunk!, traffic.chunksReply.chunks[0]!).ok).toBe(true)
   })
 
   it.each(TRANSACTION_NAMES)('include a %s transaction with the right kind and valid signatures', name => {
     const transaction = examples.transactions[name]
-    expect(transaction.kind).toBe(TRANSACTIONS_MEAN[name].kind)
+    expect(transaction.kind).toBe(TRANSACTION_MEANINGS[name].kind)
     const signed = examples.networkIds.some(network => {
       const checks = inspectTransaction(network, transaction)
       return checks.ok && checks.value.length > 0 && checks.value.every(check => verifyZip215(check))
@@ -185,9 +185,9 @@ describe('catalogue examples', () => {
   })
 
   it.each(RECORD_NAMES)('include a %s record that survives an encoding round trip', name => {
-    const schema = RECORDS_MEAN[name].schema as unknown as Schema<unknown>
+    const schema = RECORD_MEANINGS[name].schema as unknown as Schema<unknown>
     const bytes = encode(schema, examples.records[name])
-    const again = decode(schema, bytes)
-    expect(again.ok && toHex(encode(schema, again.value))).toBe(toHex(bytes))
+    const decoded = decode(schema, bytes)
+    expect(decoded.ok && toHex(encode(schema, decoded.value))).toBe(toHex(bytes))
   })
 })

@@ -9,16 +9,16 @@
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { makeCatalogue } from './lib/catalogue/catalogue'
-import { makeExamples } from './lib/catalogue/examples'
-import { dataOf, pageOf } from './lib/catalogue/page'
-import { limitsPage } from './lib/limitsPage'
+import { buildCatalogue } from './lib/catalogue/catalogue'
+import { buildExamples } from './lib/catalogue/examples'
+import { renderCatalogueJson, renderMessagesPage } from './lib/catalogue/page'
+import { renderLimitsPage } from './lib/limitsPage'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const { values } = parseArgs({ options: { write: { type: 'boolean', default: false } } })
-const catalogue = makeCatalogue(makeExamples())
+const catalogue = buildCatalogue(buildExamples())
 if (values.write) {
-  writeFileSync(`${root}docs/MESSAGES.md`, pageOf(catalogue))
-  writeFileSync(`${root}src/app/screens/learn/catalogue.json`, dataOf(catalogue))
-  writeFileSync(`${root}docs/LIMITS.md`, limitsPage(root))
-} else console.log(pageOf(catalogue))
+  writeFileSync(`${root}docs/MESSAGES.md`, renderMessagesPage(catalogue))
+  writeFileSync(`${root}src/app/screens/learn/catalogue.json`, renderCatalogueJson(catalogue))
+  writeFileSync(`${root}docs/LIMITS.md`, renderLimitsPage(root))
+} else console.log(renderMessagesPage(catalogue))

@@ -3,7 +3,7 @@
 import { parseArgs } from 'node:util'
 import { CHECK_NAMES, runCheck } from './lib/checks.mjs'
 import { ensureInstalled } from './lib/setup.mjs'
-import { printTable, workOff } from './lib/stages.mjs'
+import { printTable, drainJobs } from './lib/stages.mjs'
 
 const { values } = parseArgs({ options: { only: { type: 'string' } } })
 if (values.only !== undefined && !CHECK_NAMES.includes(values.only)) {
@@ -21,7 +21,7 @@ const jobs = names.map(name => async () => {
   console.log(`\n── ${name}\n${output.trimEnd()}`)
   results.set(name, { name, ok, seconds, remark: timedOut ? 'timed out' : '' })
 })
-await Promise.all([workOff(jobs), workOff(jobs)])
+await Promise.all([drainJobs(jobs), drainJobs(jobs)])
 
 console.log('')
 const table = names.flatMap(name => results.get(name) ?? [])

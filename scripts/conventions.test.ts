@@ -87,13 +87,13 @@ describe('documentation', () => {
 
   it.each(documents)('%s has no broken relative links', path => {
     const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)].map(match => match[1]!).filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
-    const dead = targets.filter(target => {
+    const broken = targets.filter(target => {
       const [file = '', anchor] = target.split('#')
       const where = file === '' ? path : relative(root, join(root, dirname(path), decodeURIComponent(file)))
       if (!existsSync(join(root, where))) return true
       return anchor !== undefined && where.endsWith('.md') && !anchors(where).includes(anchor)
     })
-    expect(dead).toEqual([])
+    expect(broken).toEqual([])
   })
 
   it.each(documents)('%s mentions only npm scripts that exist', path => {
@@ -116,8 +116,8 @@ describe('package manifest', () => {
   it('has a lock file with a checksum for every package and no registry URLs', () => {
     const addresses = Object.values(packages).flatMap(each => each.resolved ?? [])
     expect(addresses).toEqual([])
-    const unchecked = Object.entries(packages).filter(([path, each]) => path !== '' && !each.integrity)
-    expect(unchecked.map(([path]) => path)).toEqual([])
+    const withoutChecksum = Object.entries(packages).filter(([path, each]) => path !== '' && !each.integrity)
+    expect(withoutChecksum.map(([path]) => path)).toEqual([])
   })
 
   it('locks the optional binaries of every platform, because npm 11 fails to install if any is missing', () => {
@@ -143,14 +143,14 @@ describe('source conventions', () => {
   })
 
   it('every comment that disables a lint rule gives a reason', () => {
-    const silent = sources.flatMap(path =>
+    const unexplained = sources.flatMap(path =>
       read(path)
         .split('\n')
         .map((line, index) => ({ line, at: `${path}:${index + 1}` }))
         .filter(({ line }) => /(\/\/|\/\*|<!--)\s*(es|ox)lint-disable/.test(line) && !/ -- \S/.test(line))
         .map(({ at }) => at)
     )
-    expect(silent).toEqual([])
+    expect(unexplained).toEqual([])
   })
 
   it('light-dark() appears only in style sheets, where the build transpiles it for 2023 browsers', () => {
@@ -206,7 +206,7 @@ describe('synchronous protocol code', () => {
   it('never awaits, so no other task can run between reading and writing the state', () => {
     const files = ['src/core', 'src/agent', 'src/node'].flatMap(filesUnder).filter(path => path.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(path))
     expect(files.length).toBeGreaterThan(60)
-    const waiting = files.filter(path => !DRIVERS.includes(path) && /\bawait\b|\basync\b/.test(read(path).replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')))
-    expect(waiting).toEqual(['src/core/crypto/verifier.ts'].filter(path => waiting.includes(path)))
+    const asyncFiles = files.filter(path => !DRIVERS.includes(path) && /\bawait\b|\basync\b/.test(read(path).replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')))
+    expect(asyncFiles).toEqual(['src/core/crypto/verifier.ts'].filter(path => asyncFiles.includes(path)))
   })
 })

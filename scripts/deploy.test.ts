@@ -15,13 +15,13 @@ const [command] = Object.keys(bin)
 const page = read('docs/SERVER.md')
 
 /** Parses environment settings in the form `A=1 B=2`, which both files use. */
-const settings = (text: string): Record<string, string> => Object.fromEntries(text.split(' ').map(each => each.split('=') as [string, string]))
+const parseSettings = (text: string): Record<string, string> => Object.fromEntries(text.split(' ').map(each => each.split('=') as [string, string]))
 
 /**
  * Parses `env` with the server's option parser, and also returns the variable names that the parser
  * read.
  */
-function readBy(env: Record<string, string>) {
+function readServerOptions(env: Record<string, string>) {
   const known = new Set<string>()
   const watched = new Proxy(env, {
     get: (target, name: string) => {
@@ -34,7 +34,7 @@ function readBy(env: Record<string, string>) {
 
 it('the server reads every environment variable that docs/SERVER.md mentions', () => {
   const named = [...page.matchAll(/`(QUORUMBLE_[A-Z_]+)/g)].map(match => match[1]!)
-  expect(readBy({}).known).toEqual(expect.arrayContaining(named))
+  expect(readServerOptions({}).known).toEqual(expect.arrayContaining(named))
   expect(named.length).toBeGreaterThan(10)
 })
 
@@ -42,23 +42,23 @@ describe('Containerfile', () => {
   const text = read('Containerfile')
   const stages = text.split(/^(?=FROM )/m).slice(1)
   const last = stages.at(-1)!
-  const after = (word: string, within = last) => new RegExp(`^${word} (.+)$`, 'm').exec(within)?.[1] ?? ''
-  const { options, known } = readBy(settings(after('ENV')))
+  const instruction = (keyword: string, stageText = last) => new RegExp(`^${keyword} (.+)$`, 'm').exec(stageText)?.[1] ?? ''
+  const { options, known } = readServerOptions(parseSettings(instruction('ENV')))
 
   it('sets only variables that the server reads, and configures the declared volume and port', () => {
-    expect(known).toEqual(expect.arrayContaining(Object.keys(settings(after('ENV')))))
-    expect(options).toMatchObject({ host: '0.0.0.0', port: Number(after('EXPOSE')), dataDirectory: after('VOLUME') })
+    expect(known).toEqual(expect.arrayContaining(Object.keys(parseSettings(instruction('ENV')))))
+    expect(options).toMatchObject({ host: '0.0.0.0', port: Number(instruction('EXPOSE')), dataDirectory: instruction('VOLUME') })
   })
 
   it('runs as a non-root user that owns the volume', () => {
-    expect(after('USER')).toMatch(/^(?!root|0\b)\w+$/)
-    expect(last).toContain(`chown ${after('USER')}:${after('USER')} ${after('VOLUME')}\n`)
+    expect(instruction('USER')).toMatch(/^(?!root|0\b)\w+$/)
+    expect(last).toContain(`chown ${instruction('USER')}:${instruction('USER')} ${instruction('VOLUME')}\n`)
   })
 
   it('starts the command from its npm install path on a supported Node version', () => {
     const prefix = /npm install --global --prefix (\S+)/.exec(stages[0]!)![1]!
-    expect(after('COPY')).toBe(`--from=build ${prefix} ${prefix}`)
-    expect(JSON.parse(after('ENTRYPOINT'))).toEqual([`${prefix}/bin/${command}`])
+    expect(instruction('COPY')).toBe(`--from=build ${prefix} ${prefix}`)
+    expect(JSON.parse(instruction('ENTRYPOINT'))).toEqual([`${prefix}/bin/${command}`])
     const images = stages.map(stage => /^FROM node:(\d+)-slim/.exec(stage)![1])
     expect(new Set(images).size).toBe(1)
     expect(Number(images[0])).toBeGreaterThan(Number(/\d+/.exec(engines.node)![0]))
@@ -72,9 +72,9 @@ describe('Containerfile', () => {
     const server = createServer((request, response) => response.writeHead(request.url === '/healthz' ? status : 404).end())
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
     const child = spawn(process.execPath, args, { env: { ...process.env, PORT: String((server.address() as AddressInfo).port) } })
-    const ended = await new Promise(resolve => child.once('close', resolve))
+    const exitCode = await new Promise(resolve => child.once('close', resolve))
     server.close()
-    expect([program, ended]).toEqual(['node', code])
+    expect([program, exitCode]).toEqual(['node', code])
   })
 })
 
@@ -88,15 +88,15 @@ describe('quorumble.service', () => {
   })
 
   it('sets only variables that the server reads, and stores data in its state directory', () => {
-    const { options, known } = readBy(settings(entry('Environment')))
+    const { options, known } = readServerOptions(parseSettings(entry('Environment')))
     const examples = [...unit.matchAll(/\b((?:QUORUMBLE_)?[A-Z]{4,})=\S/g)].map(match => match[1]!)
-    expect(known).toEqual(expect.arrayContaining([...Object.keys(settings(entry('Environment'))), ...examples]))
+    expect(known).toEqual(expect.arrayContaining([...Object.keys(parseSettings(entry('Environment'))), ...examples]))
     expect(options).toMatchObject({ host: '127.0.0.1', dataDirectory: `/var/lib/${entry('StateDirectory')}` })
   })
 
   it('runs as an unprivileged user, with a stop timeout longer than the server’s own', () => {
     expect([entry('DynamicUser'), entry('User'), entry('CapabilityBoundingSet')]).toEqual(['yes', '', ''])
-    const takesMs = Number(/STOP_TIMEOUT_MS = ([\d_]+)/.exec(read('headless/run.ts'))![1]!.replaceAll('_', ''))
-    expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(takesMs)
+    const stopTimeoutMs = Number(/STOP_TIMEOUT_MS = ([\d_]+)/.exec(read('headless/run.ts'))![1]!.replaceAll('_', ''))
+    expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(stopTimeoutMs)
   })
 })

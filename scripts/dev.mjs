@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process'
 import { ensureInstalled } from './lib/setup.mjs'
-import { root, tool } from './lib/stages.mjs'
+import { root, toolCommand } from './lib/stages.mjs'
 
 const SERVER_PORT = 8080
 
@@ -18,17 +18,17 @@ function start([file = '', ...args], env) {
 
 const children = [
   start([process.execPath, '--import', 'tsx', 'headless/main.ts'], { PORT: String(SERVER_PORT) }),
-  start([...tool('vite')], { QUORUMBLE_DEV_SERVER: `http://127.0.0.1:${SERVER_PORT}` })
+  start([...toolCommand('vite')], { QUORUMBLE_DEV_SERVER: `http://127.0.0.1:${SERVER_PORT}` })
 ]
 
-let ending = false
+let stopping = false
 /**
  * Stops both processes, because neither is useful alone.
  * @param {number} code
  */
-function end(code) {
-  if (ending) return
-  ending = true
+function stopAll(code) {
+  if (stopping) return
+  stopping = true
   process.exitCode = code
   for (const child of children) child.kill('SIGTERM')
 }
@@ -36,9 +36,9 @@ function end(code) {
 for (const child of children) {
   child.once('error', error => {
     console.error(error.message)
-    end(1)
+    stopAll(1)
   })
-  child.once('exit', code => end(code ?? 0))
+  child.once('exit', code => stopAll(code ?? 0))
 }
-process.once('SIGINT', () => end(130))
-process.once('SIGTERM', () => end(143))
+process.once('SIGINT', () => stopAll(130))
+process.once('SIGTERM', () => stopAll(143))

@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ScriptView } from '../src/agent/script/view'
 import type { Status } from '../src/bridge/views'
-import { freePort } from '../src/platform/headless/freePort'
+import { findFreePort } from '../src/platform/headless/freePort'
 import { openSandbox } from '../src/platform/sandbox/quickjs'
 import { readOptions } from '../headless/options'
 import { programFile } from './lib/programs.mjs'
@@ -24,7 +24,7 @@ const { scripts: npmScripts } = JSON.parse(read('package.json')) as { scripts: R
 const pages = ['README.md', 'CONTRIBUTING.md', ...readdirSync(join(root, 'docs')).flatMap(name => (name.endsWith('.md') ? [`docs/${name}`] : []))]
 
 /** Code blocks in these languages show output or configure other programs, so they are not run. */
-const NO_CODE = ['json', 'text', 'nginx']
+const NON_EXECUTABLE_LANGUAGES = ['json', 'text', 'nginx']
 const blocks = pages.flatMap(page =>
   [...read(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].map(([, language, text]) => ({ page, language: language!, text: text! }))
 )
@@ -40,7 +40,7 @@ const commands = blocks.flatMap(({ language, text }) =>
 const scripts = blocks.filter(({ language }) => language === 'js')
 
 /** Maps each command that this file does not run to the test or CI step that does. */
-const ELSEWHERE: Record<string, string> = {
+const RUN_ELSEWHERE: Record<string, string> = {
   'npm start': 'e2e/leaving.spec.ts',
   'npm test': '.ci/run',
   'npm run test:browsers': '.ci/run',
@@ -57,7 +57,7 @@ const ELSEWHERE: Record<string, string> = {
   'npm run sim:long -- --new --max-minutes 5': 'npm run test:all'
 }
 
-const NOT_HERE: Record<string, string> = {
+const NOT_RUNNABLE: Record<string, string> = {
   'cp deploy/quorumble.service /etc/systemd/system/': 'needs root',
   'systemctl enable --now quorumble': 'needs root and systemd',
   'podman build --format docker -t quorumble .': 'needs a container engine',
@@ -65,7 +65,7 @@ const NOT_HERE: Record<string, string> = {
 }
 
 /** The shortest possible run: one founder for two virtual minutes. */
-const SHORT = '--nodes 1 --byzantine 0 --seeds 1 --minutes 2'
+const SHORTEST_RUN = '--nodes 1 --byzantine 0 --seeds 1 --minutes 2'
 /**
  * Validates the options, then times out before the first seed. The simulator's own tests run these
  * scenarios in full.
@@ -73,7 +73,7 @@ const SHORT = '--nodes 1 --byzantine 0 --seeds 1 --minutes 2'
 const NO_SEED = '--max-seconds 0'
 /** Maps each documented simulation to the extra arguments that shorten it. */
 const SIMULATIONS: Record<string, string> = {
-  'npm run sim -- --seeds 1 --seed-start 3 --export run.jsonl': SHORT,
+  'npm run sim -- --seeds 1 --seed-start 3 --export run.jsonl': SHORTEST_RUN,
   'npm run sim -- --family midnight --nodes 4 --byzantine 1 --seeds 200': NO_SEED,
   'npm run sim -- --seeds 1 --seed-start 17 --verbose': NO_SEED,
   'npm run sim -- --mutant proofs-withheld --seeds 1 --seed-start 9 --shrink': NO_SEED,
@@ -82,45 +82,45 @@ const SIMULATIONS: Record<string, string> = {
   'npm run sim -- --attack heldVote --minutes 8 --seeds 1 --seed-start 3 --trust-own': NO_SEED
 }
 
-interface Run {
+interface Expectation {
   /**
    * Set if the command runs until it is stopped. The test stops it once it has printed
    * `expectedOutput`.
    */
-  stays?: true
-  says: RegExp
+  longRunning?: true
+  expectedOutput: RegExp
 }
 
 /**
  * Commands to run while `npx quorumble` is serving. The order matters, because some commands use
  * files that earlier ones create.
  */
-const BESIDE_A_SERVER: Record<string, Run> = {
-  'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': { stays: true, says: /data in second/ },
-  'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { stays: true, says: /is in room/ },
-  'quorumble page site': { says: /The page is in site/ },
-  'npm run sim -- --replay run.jsonl': { says: /the log is the same/ },
-  'npm run sim -- --as-written revote-without-lock': { says: /the failure is there, and with the sound rule gone/ }
+const WHILE_SERVER_RUNS: Record<string, Expectation> = {
+  'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': { longRunning: true, expectedOutput: /data in second/ },
+  'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
+  'quorumble page site': { expectedOutput: /The page is in site/ },
+  'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
+  'npm run sim -- --as-written revote-without-lock': { expectedOutput: /the failure is there, and with the sound rule gone/ }
 }
 /** Commands that use the server's data directory, and so must run after the server has stopped. */
-const AFTER_IT: Record<string, Run> = {
-  'quorumble --export node.file --with-key': { says: /The node is in node.file .*with its key in the open/ },
-  'npm start -- --export node.file': { says: /The node is in node.file .*without its key/ },
-  'npm start -- --import node.file': { says: /The node is here, up to final block/ }
+const AFTER_SERVER_STOPS: Record<string, Expectation> = {
+  'quorumble --export node.file --with-key': { expectedOutput: /The node is in node.file .*with its key in the open/ },
+  'npm start -- --export node.file': { expectedOutput: /The node is in node.file .*without its key/ },
+  'npm start -- --import node.file': { expectedOutput: /The node is here, up to final block/ }
 }
-const THE_SERVER = 'npx quorumble'
+const SERVER_COMMAND = 'npx quorumble'
 
 it('every code block declares its language, so that no command is missed', () => {
-  expect(blocks.filter(({ language }) => !['sh', 'js', ...NO_CODE].includes(language)).map(({ page, text }) => `${page}: ${text}`)).toEqual([])
+  expect(blocks.filter(({ language }) => !['sh', 'js', ...NON_EXECUTABLE_LANGUAGES].includes(language)).map(({ page, text }) => `${page}: ${text}`)).toEqual([])
   const indented = pages.flatMap(page => [...read(page).matchAll(/^ {4}(?:npm|npx|node|quorumble|curl) .*/gm)].map(([line]) => `${page}: ${line}`))
   expect(indented).toEqual([])
 })
 
 it('every documented command is either run or listed as an exception', () => {
-  const known = [THE_SERVER, ...[ELSEWHERE, NOT_HERE, SIMULATIONS, BESIDE_A_SERVER, AFTER_IT].flatMap(Object.keys)]
-  const asked = commands.filter(command => /\bcurl /.test(command))
-  expect(commands.filter(command => !asked.includes(command) && !known.includes(command))).toEqual([])
-  expect(asked.length).toBeGreaterThan(0)
+  const known = [SERVER_COMMAND, ...[RUN_ELSEWHERE, NOT_RUNNABLE, SIMULATIONS, WHILE_SERVER_RUNS, AFTER_SERVER_STOPS].flatMap(Object.keys)]
+  const curlCommands = commands.filter(command => /\bcurl /.test(command))
+  expect(commands.filter(command => !curlCommands.includes(command) && !known.includes(command))).toEqual([])
+  expect(curlCommands.length).toBeGreaterThan(0)
 })
 
 it('the server accepts every option that the documentation shows inline', () => {
@@ -153,42 +153,42 @@ describe('commands in code blocks', () => {
    * Starts a documented command. `npm start --` and the installed command both map to the built
    * program, and server URLs are replaced with that of the test server.
    */
-  function start(command: string, more = '') {
-    const words = command
+  function start(command: string, extraArgs = '') {
+    const commandLine = command
       .replace(/^npm run sim --/, 'quorumble sim')
       .replace(/^(?:npm start --|npx quorumble)/, 'quorumble')
       .replace(/^quorumble/, program)
       .replace(/^node /, '')
       .replace(/http:\/\/(?:127\.0\.0\.1|192\.168\.0\.7):8080/g, url)
     const inherited = Object.entries(process.env).filter(([name]) => !/^(QUORUMBLE_.*|PORT|HOST|XDG_DATA_HOME)$/.test(name))
-    const child = spawn(process.execPath, [...words.split(' '), ...more.split(' ').filter(Boolean)], {
+    const child = spawn(process.execPath, [...commandLine.split(' '), ...extraArgs.split(' ').filter(Boolean)], {
       cwd: folder,
       env: { ...Object.fromEntries(inherited), HOME: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
       stdio: ['ignore', 'pipe', 'pipe']
     })
-    let said = ''
-    const ended = new Promise<number | null>(resolve => child.once('close', resolve))
-    const until = (says: RegExp) =>
+    let printed = ''
+    const exited = new Promise<number | null>(resolve => child.once('close', resolve))
+    const waitForOutput = (expectedOutput: RegExp) =>
       new Promise<void>((resolve, reject) => {
-        const look = () => says.test(said) && resolve()
-        for (const stream of [child.stdout, child.stderr]) stream.on('data', look)
-        void ended.then(() => reject(new Error(`The command exited without the expected output. It printed: ${said}`)))
-        look()
+        const checkOutput = () => expectedOutput.test(printed) && resolve()
+        for (const stream of [child.stdout, child.stderr]) stream.on('data', checkOutput)
+        void exited.then(() => reject(new Error(`The command exited without the expected output. It printed: ${printed}`)))
+        checkOutput()
       })
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()))
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
     const stop = () => {
       child.kill('SIGTERM')
-      return ended
+      return exited
     }
-    return { output: () => said, ended, until, stop }
+    return { output: () => printed, exited, until: waitForOutput, stop }
   }
 
-  async function perform(command: string, { stays, says }: Run): Promise<void> {
-    const port = command.includes('--port') ? `--port ${await freePort()}` : ''
+  async function runAndCheck(command: string, { longRunning, expectedOutput }: Expectation): Promise<void> {
+    const port = command.includes('--port') ? `--port ${await findFreePort()}` : ''
     const running = start(command, port)
-    if (stays) await running.until(says)
-    expect(await (stays ? running.stop() : running.ended), running.output()).toBe(0)
-    expect(running.output()).toMatch(says)
+    if (longRunning) await running.until(expectedOutput)
+    expect(await (longRunning ? running.stop() : running.exited), running.output()).toBe(0)
+    expect(running.output()).toMatch(expectedOutput)
   }
 
   beforeAll(async () => {
@@ -205,9 +205,9 @@ describe('commands in code blocks', () => {
     mkdirSync(library, { recursive: true })
     writeFileSync(join(library, 'index.mjs'), `export * from ${JSON.stringify(await programFile('library'))}`)
     writeFileSync(join(library, 'package.json'), '{ "name": "quorumble", "exports": "./index.mjs" }')
-    const port = await freePort()
+    const port = await findFreePort()
     url = `http://127.0.0.1:${port}`
-    server = start(THE_SERVER, `--port ${port}`)
+    server = start(SERVER_COMMAND, `--port ${port}`)
     await server.until(/Quorumble is running at/)
   })
   afterAll(async () => {
@@ -217,17 +217,17 @@ describe('commands in code blocks', () => {
 
   it('start every documented simulation without errors', async () => {
     // Running all simulations in one process loads the code only once.
-    const runs = Object.entries(SIMULATIONS).map(([command, more]) => `${command.replace('npm run sim -- ', '')} ${more}`.split(' '))
+    const runs = Object.entries(SIMULATIONS).map(([command, extraArgs]) => `${command.replace('npm run sim -- ', '')} ${extraArgs}`.split(' '))
     const simulator = JSON.stringify(await programFile('simulator'))
     const lines = runs.map((args, i) => `process.argv.splice(2, Infinity, ...${JSON.stringify(args)})\nawait import(${simulator} + '?${i}')`)
     writeFileSync(join(folder, 'simulations.mjs'), lines.join('\n'))
     const running = start('node simulations.mjs')
-    expect(await running.ended, running.output()).toBe(0)
+    expect(await running.exited, running.output()).toBe(0)
     expect(running.output().match(/: [01] seeds, .* 0 violations, 0 stalls$/gm)).toHaveLength(runs.length)
     expect(running.output()).toContain('event log: run.jsonl')
   })
 
-  it.each(Object.entries(BESIDE_A_SERVER))('%s', perform)
+  it.each(Object.entries(WHILE_SERVER_RUNS))('%s', runAndCheck)
 
   it('get a successful response to every curl example from a newly started server', async () => {
     const status = async () => (await (await fetch(`${url}/api/status`)).json()) as Status
@@ -236,7 +236,7 @@ describe('commands in code blocks', () => {
       const [, before, path] = /^(?:(node .+) \| curl --data @-|curl) http:\/\/127\.0\.0\.1:8080(\/\S*)$/.exec(command) ?? []
       expect(path, command).toBeDefined()
       const signing = before === undefined ? null : start(before)
-      await signing?.ended
+      await signing?.exited
       const response = await fetch(url + path!, signing === null ? {} : { method: 'POST', body: signing.output().trim() })
       expect(response.ok, `${command}: ${await response.text()}`).toBe(true)
     }
@@ -244,7 +244,7 @@ describe('commands in code blocks', () => {
 
   it('export and import the data of a server that has shut down cleanly', async () => {
     expect(await server!.stop()).toBe(0)
-    for (const [command, run] of Object.entries(AFTER_IT)) await perform(command, run)
+    for (const [command, run] of Object.entries(AFTER_SERVER_STOPS)) await runAndCheck(command, run)
   })
 })
 
@@ -252,10 +252,10 @@ describe('commands in code blocks', () => {
  * The file that parses a script's options, for npm scripts that do not parse them in their entry
  * point.
  */
-const OPTIONS_IN: Record<string, string> = { start: 'headless/options.ts' }
+const OPTION_FILES: Record<string, string> = { start: 'headless/options.ts' }
 const SPECS = readdirSync(join(root, 'e2e')).flatMap(name => (name.endsWith('.spec.ts') ? [read(`e2e/${name}`)] : []))
 
-interface Shown {
+interface DocumentedCommand {
   text: string
   file: string
   flags: string[]
@@ -265,10 +265,10 @@ interface Shown {
  * Finds `npm run NAME -- --flag …` and `node --import tsx FILE --flag …` commands. Each one ends
  * with its code span or line.
  */
-function commandsIn(page: string): Shown[] {
+function commandsIn(page: string): DocumentedCommand[] {
   const npm = [...page.matchAll(/\bnpm (?:run )?([\w:-]+) -- ([^`\n#]*)/g)].map(([text, name, rest]) => ({
     text,
-    file: OPTIONS_IN[name!] ?? /[\w./-]+\.(?:mjs|ts)(?= |$)/.exec(npmScripts[name!] ?? '')?.[0] ?? name!,
+    file: OPTION_FILES[name!] ?? /[\w./-]+\.(?:mjs|ts)(?= |$)/.exec(npmScripts[name!] ?? '')?.[0] ?? name!,
     rest: rest!
   }))
   const node = [...page.matchAll(/\bnode --import tsx (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({ text, file: file!, rest: rest! }))
@@ -276,20 +276,20 @@ function commandsIn(page: string): Shown[] {
 }
 
 /** Returns true if the file declares the flag for `parseArgs` or checks for it directly. */
-const knows = (file: string, flag: string): boolean => {
+const acceptsFlag = (file: string, flag: string): boolean => {
   const name = flag.replace(/^no-/, '')
   return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
 }
 
 describe('inline commands', () => {
-  const inSentences = pages.flatMap(page => commandsIn(read(page)).map(command => ({ page, ...command })))
+  const inlineCommands = pages.flatMap(page => commandsIn(read(page)).map(command => ({ page, ...command })))
 
   it('use only options that exist', () => {
-    const unknown = inSentences.flatMap(({ page, text, file, flags }) =>
-      flags.filter(flag => !knows(file, flag)).map(flag => `${page}: ${text.trim()}: ${flag}`)
+    const unknown = inlineCommands.flatMap(({ page, text, file, flags }) =>
+      flags.filter(flag => !acceptsFlag(file, flag)).map(flag => `${page}: ${text.trim()}: ${flag}`)
     )
     expect(unknown).toEqual([])
-    expect(inSentences.length).toBeGreaterThan(0)
+    expect(inlineCommands.length).toBeGreaterThan(0)
   })
 
   it('name only npm scripts that exist', () => {

@@ -7,7 +7,7 @@
  * prints the schedule that exposes it.
  */
 import { parseArgs } from 'node:util'
-import { explore, linesOf } from '../src/sim/explore'
+import { explore, formatExploreReport } from '../src/sim/explore'
 import type { ExploreOptions } from '../src/sim/explore'
 import { EXPLORE_MUTANTS, ONE_HEIGHT } from '../src/sim/exploreCases'
 
@@ -24,27 +24,27 @@ const { values } = parseArgs({
   }
 })
 
-function stop(sentence: string): never {
-  console.error(sentence)
+function exitWithError(message: string): never {
+  console.error(message)
   process.exit(2)
 }
 
-function integer(name: string, text: string): number {
+function parseInteger(name: string, text: string): number {
   const value = Number(text)
-  return Number.isInteger(value) && value >= 0 ? value : stop(`--${name} must be a non-negative integer (got "${text}").`)
+  return Number.isInteger(value) && value >= 0 ? value : exitWithError(`--${name} must be a non-negative integer (got "${text}").`)
 }
 
-function chosen(): ExploreOptions {
+function readExploreOptions(): ExploreOptions {
   const { mutant } = values
-  if (mutant !== undefined) return EXPLORE_MUTANTS.find(({ name }) => name === mutant)?.options ?? stop(`Unknown mutant "${mutant}". Run with --help for a list.`)
-  const deviations = values.deviations === undefined ? null : integer('deviations', values.deviations)
+  if (mutant !== undefined) return EXPLORE_MUTANTS.find(({ name }) => name === mutant)?.options ?? exitWithError(`Unknown mutant "${mutant}". Run with --help for a list.`)
+  const deviations = values.deviations === undefined ? null : parseInteger('deviations', values.deviations)
   const progress = values.progress ?? (deviations === null ? 'every' : 'drained')
-  if (progress !== 'every' && progress !== 'drained' && progress !== 'none') stop('--progress must be every, drained or none.')
+  if (progress !== 'every' && progress !== 'drained' && progress !== 'none') exitWithError('--progress must be every, drained or none.')
   return {
     ...ONE_HEIGHT,
-    heights: integer('heights', values.heights),
-    slots: integer('slots', values.slots),
-    crashes: integer('crashes', values.crashes),
+    heights: parseInteger('heights', values.heights),
+    slots: parseInteger('slots', values.slots),
+    crashes: parseInteger('crashes', values.crashes),
     deviations,
     progress
   }
@@ -58,9 +58,9 @@ if (values.help) {
   process.exit(0)
 }
 
-const options = chosen()
-const maxMs = 1000 * integer('max-seconds', values['max-seconds'])
+const options = readExploreOptions()
+const maxMs = 1000 * parseInteger('max-seconds', values['max-seconds'])
 const started = performance.now()
 const report = explore({ ...options, stop: () => performance.now() - started > maxMs })
-for (const line of linesOf(report, (performance.now() - started) / 1000)) console.log(line)
+for (const line of formatExploreReport(report, (performance.now() - started) / 1000)) console.log(line)
 process.exitCode = report.violation === null ? 0 : 1

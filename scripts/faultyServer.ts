@@ -13,37 +13,37 @@ import type { Network } from '../src/node/ports'
 
 const FAULTS = ['lies', 'stalls', 'holds'] as const
 
-type Answer = (request: Uint8Array, honest: () => Promise<Uint8Array>) => Promise<Uint8Array>
+type Responder = (request: Uint8Array, honest: () => Promise<Uint8Array>) => Promise<Uint8Array>
 
-const isForChunks = (request: Uint8Array): boolean => decodeMessage(request, ['chunksRequest']).ok
+const isChunksRequest = (request: Uint8Array): boolean => decodeMessage(request, ['chunksRequest']).ok
 
 /**
  * The number of chunk requests so far. `holds` delays all but the first until `released` resolves.
  */
-let asked = 0
+let chunkRequests = 0
 const released = new Promise<void>(resolve => process.once('SIGUSR2', () => resolve()))
 
-const ANSWERS: Record<(typeof FAULTS)[number], Answer> = {
+const RESPONDERS: Record<(typeof FAULTS)[number], Responder> = {
   lies: async (_request, honest) => {
     const bytes = await honest()
     const reply = decodeMessage(bytes, ['chunksReply'])
     if (!reply.ok) return bytes
     return encodeMessage('chunksReply', { chunks: reply.value.value.chunks.map(chunk => chunk.map((byte, i) => (i === chunk.length - 1 ? byte ^ 1 : byte))) })
   },
-  stalls: (request, honest) => (isForChunks(request) ? new Promise(() => undefined) : honest()),
+  stalls: (request, honest) => (isChunksRequest(request) ? new Promise(() => undefined) : honest()),
   holds: async (request, honest) => {
-    if (isForChunks(request) && ++asked > 1) await released
+    if (isChunksRequest(request) && ++chunkRequests > 1) await released
     return honest()
   }
 }
 
 /** Wraps the network so that `respond` produces the reply to every request. */
-function faulty(network: Network, answer: Answer): Network {
+function withFaultyReplies(network: Network, respond: Responder): Network {
   return new Proxy(network, {
     get(target, name) {
       if (name === 'start') {
         const start: Network['start'] = handlers =>
-          target.start({ ...handlers, onRequest: (from, request) => answer(request, () => handlers.onRequest(from, request)) })
+          target.start({ ...handlers, onRequest: (from, request) => respond(request, () => handlers.onRequest(from, request)) })
         return start
       }
       const value: unknown = Reflect.get(target, name, target)
@@ -57,4 +57,4 @@ if (fault === undefined) {
   console.error(`QUORUMBLE_FAULT must be one of: ${FAULTS.join(', ')}.`)
   process.exit(2)
 }
-await run((store, options) => openNode(store, options, network => faulty(network, ANSWERS[fault])))
+await run((store, options) => openNode(store, options, network => withFaultyReplies(network, RESPONDERS[fault])))

@@ -134,7 +134,7 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
 
 let folder = ''
 /** Maps `importing file → target` to the names of the violated rules. */
-const verdicts = new Map<string, string[]>()
+const violatedRules = new Map<string, string[]>()
 
 const write = (path: string, text: string) => {
   mkdirSync(dirname(join(folder, path)), { recursive: true })
@@ -174,7 +174,7 @@ beforeAll(async () => {
   const { output } = await cruise(['src', 'workers', 'headless', 'e2e'], options)
   for (const violation of (output as ICruiseResult).summary.violations) {
     const key = `${violation.from} → ${violation.to}`
-    verdicts.set(key, [...(verdicts.get(key) ?? []), violation.rule.name])
+    violatedRules.set(key, [...(violatedRules.get(key) ?? []), violation.rule.name])
   }
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -182,9 +182,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 describe('import rules', () => {
   it.each(CASES.map((each, index) => [...each, index] as const))('%s importing %s as a %s violates: %s', (from, to, _kind, rule, index) => {
     const file = caseFile(from, index)
-    const spoken = [...verdicts].filter(([key]) => key.startsWith(`${file} → `) && sameTarget(key.split(' → ')[1]!, to)).flatMap(([, names]) => names)
-    if (rule === null) expect(spoken).toEqual([])
-    else expect(spoken).toContain(rule)
+    const violated = [...violatedRules].filter(([key]) => key.startsWith(`${file} → `) && sameTarget(key.split(' → ')[1]!, to)).flatMap(([, names]) => names)
+    if (rule === null) expect(violated).toEqual([])
+    else expect(violated).toContain(rule)
   })
 })
 
@@ -201,7 +201,7 @@ function sameTarget(reported: string, to: string): boolean {
  * schema, so the page needs that schema and its dependencies. It also parses pasted text and class
  * codes.
  */
-const SCHEMA_OF_AGENTS = [
+const ALLOWED_IN_PAGE = [
   ...['config', 'lines', 'noToml', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
   ...['bytes', 'limits', 'classLetters', 'names', 'pasted', 'result', 'taste/personalities'].map(name => `src/core/${name}.ts`)
@@ -210,7 +210,7 @@ const SCHEMA_OF_AGENTS = [
 type Modules = Map<string, ICruiseResult['modules'][number]>
 
 /** Loads the dependency graph of the files in these folders. */
-async function modulesOf(...folders: string[]): Promise<Modules> {
+async function loadModules(...folders: string[]): Promise<Modules> {
   const root = fileURLToPath(new URL('..', import.meta.url))
   const { output } = await cruise(folders, { ...rules.options, baseDir: root })
   return new Map((output as ICruiseResult).modules.map(each => [each.source, each]))
@@ -220,29 +220,29 @@ async function modulesOf(...folders: string[]): Promise<Modules> {
  * Returns every file that the `starts` files load at run time.
  * @param includeDynamic whether to follow dynamic imports
  */
-function reachedFrom(modules: Modules, starts: readonly string[], late: boolean): string[] {
+function reachableFrom(modules: Modules, starts: readonly string[], includeDynamic: boolean): string[] {
   for (const start of starts) expect(modules.has(start), start).toBe(true)
   const reached = new Set(starts)
   for (const source of reached) {
     for (const { dependencyTypes, dynamic, resolved } of modules.get(source)?.dependencies ?? [])
-      if (!dependencyTypes.includes('type-only') && (late || !dynamic)) reached.add(resolved)
+      if (!dependencyTypes.includes('type-only') && (includeDynamic || !dynamic)) reached.add(resolved)
   }
   expect(reached.size).toBeGreaterThan(starts.length)
   return [...reached].sort()
 }
 
 it('the page bundles no core, node, agent or simulator code except the lazily loaded agent schema and its helpers', async () => {
-  const modules = await modulesOf('src/app')
-  const inner = (late: boolean): string[] => reachedFrom(modules, ['src/app/main.ts'], late).filter(source => /^src\/(core|node|agent|sim)\//.test(source))
-  expect(inner(false)).toEqual([])
-  expect(inner(true)).toEqual(SCHEMA_OF_AGENTS.sort())
+  const modules = await loadModules('src/app')
+  const protocolFiles = (includeDynamic: boolean): string[] => reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source => /^src\/(core|node|agent|sim)\//.test(source))
+  expect(protocolFiles(false)).toEqual([])
+  expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
 })
 
 /**
  * The modules of the miner in the original design. Each row lists a module's entry files here and
  * the files that it must not load.
  */
-const MODULES_OF_MINER: [row: string, starts: string[], without: RegExp][] = [
+const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
   ['networking', ['src/platform/libp2p/libp2pNetwork.ts'], /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//],
   ['plots and proofs', ['src/node/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state))\//],
@@ -250,11 +250,11 @@ const MODULES_OF_MINER: [row: string, starts: string[], without: RegExp][] = [
 ]
 
 it('the miner’s modules are independent of each other, even through indirect imports', async () => {
-  const modules = await modulesOf('src/core', 'src/node', 'src/platform')
+  const modules = await loadModules('src/core', 'src/node', 'src/platform')
   // Validation uses the plot rules, but core must not depend on plot storage or on networking.
-  for (const [row, starts, without] of MODULES_OF_MINER)
+  for (const [row, starts, forbidden] of MINER_MODULES)
     expect(
-      reachedFrom(modules, starts, true).filter(source => without.test(source)),
+      reachableFrom(modules, starts, true).filter(source => forbidden.test(source)),
       row
     ).toEqual([])
 })

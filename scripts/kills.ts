@@ -9,7 +9,7 @@
  * ends the run early.
  */
 import { parseArgs } from 'node:util'
-import { KillRange, type KillFigures } from '../e2e/support/kills'
+import { KillHarness, type KillStats } from '../e2e/support/kills'
 
 const { values } = parseArgs({
   options: {
@@ -24,42 +24,42 @@ const { values } = parseArgs({
   }
 })
 
-const endAt = Date.now() + Number(values.minutes) * 60_000
-const range = await KillRange.open(Number(values.seed))
-let bad = 0
+const deadline = Date.now() + Number(values.minutes) * 60_000
+const harness = await KillHarness.open(Number(values.seed))
+let failures = 0
 try {
-  const rows: [string, number, (kills: number) => Promise<KillFigures>][] = [
-    ['renderer crashed', Number(values.renderers), kills => range.crashRenderers(kills)],
-    ['browser killed', Number(values.browsers), kills => range.killBrowsers(kills)],
-    ['server killed', Number(values.servers), kills => range.killServers(kills)],
-    ['database erased', Number(values.wiped), kills => range.wipeDatabases(kills)],
-    ['disk full', Number(values.full), times => range.fillDisks(times)]
+  const rows: [string, number, (kills: number) => Promise<KillStats>][] = [
+    ['renderer crashed', Number(values.renderers), kills => harness.crashRenderers(kills)],
+    ['browser killed', Number(values.browsers), kills => harness.killBrowsers(kills)],
+    ['server killed', Number(values.servers), kills => harness.killServers(kills)],
+    ['database erased', Number(values.wiped), kills => harness.wipeDatabases(kills)],
+    ['disk full', Number(values.full), times => harness.exhaustQuota(times)]
   ]
   console.log('fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)')
-  for (const [what, kills, run] of rows) {
-    const total: KillFigures = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
+  for (const [fault, kills, run] of rows) {
+    const total: KillStats = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
     if (kills === 0) continue
-    while (total.kills < kills && Date.now() < endAt) {
-      const figures = await run(1)
-      for (const key of ['kills', 'torn', 'lost', 'thrownAway', 'back'] as const) total[key] += figures[key]
-      for (const key of ['doubleVotes', 'slowestReturnMs'] as const) total[key] = Math.max(total[key], figures[key])
+    while (total.kills < kills && Date.now() < deadline) {
+      const stats = await run(1)
+      for (const key of ['kills', 'torn', 'lost', 'thrownAway', 'back'] as const) total[key] += stats[key]
+      for (const key of ['doubleVotes', 'slowestReturnMs'] as const) total[key] = Math.max(total[key], stats[key])
     }
-    bad += total.torn + total.lost + total.doubleVotes + (kills - total.back)
+    failures += total.torn + total.lost + total.doubleVotes + (kills - total.back)
     const cells = [total.kills, total.torn, total.lost, total.doubleVotes, total.thrownAway, total.back].map((cell, i) =>
       String(cell).padStart([5, 6, 13, 14, 23, 17][i]!)
     )
-    console.log(`${what.padEnd(18)}${cells.join('')}${(total.slowestReturnMs / 1000).toFixed(1).padStart(12)}`)
+    console.log(`${fault.padEnd(18)}${cells.join('')}${(total.slowestReturnMs / 1000).toFixed(1).padStart(12)}`)
   }
   const heights = Number(values['twin-heights'])
   if (heights > 0) {
-    const twins = await range.twinKeys(heights)
+    const sharedKey = await harness.runWithSharedKey(heights)
     // If neither tab ever abstained, the two never competed for the key and the run proved nothing.
-    bad += twins.doubleVotes + twins.forks + (twins.heldBack.every(count => count === 0) ? 1 : 0)
+    failures += sharedKey.doubleVotes + sharedKey.forks + (sharedKey.heldBack.every(count => count === 0) ? 1 : 0)
     console.log(
-      `two tabs with one key and no lock: ${twins.heights} heights, ${twins.doubleVotes} double votes, ${twins.forks} conflicting final blocks; the tabs abstained at ${twins.heldBack.join(' and ')} heights`
+      `two tabs with one key and no lock: ${sharedKey.heights} heights, ${sharedKey.doubleVotes} double votes, ${sharedKey.forks} conflicting final blocks; the tabs abstained at ${sharedKey.heldBack.join(' and ')} heights`
     )
   }
 } finally {
-  await range.close()
+  await harness.close()
 }
-process.exitCode = bad === 0 ? 0 : 1
+process.exitCode = failures === 0 ? 0 : 1

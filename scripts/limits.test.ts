@@ -6,7 +6,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { ConstantReader } from './lib/constants'
-import { limitsPage } from './lib/limitsPage'
+import { renderLimitsPage } from './lib/limitsPage'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -31,5 +31,5 @@ it('every named numeric constant has an explanatory comment above it or its grou
 })
 
 it('docs/LIMITS.md matches the output of `npm run catalogue -- --write`', () => {
-  expect(readFileSync(join(root, 'docs/LIMITS.md'), 'utf8')).toBe(limitsPage(root))
+  expect(readFileSync(join(root, 'docs/LIMITS.md'), 'utf8')).toBe(renderLimitsPage(root))
 })

@@ -9,12 +9,12 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import config from '../oxlint.config.js'
-import { tool } from './lib/stages.mjs'
+import { toolCommand } from './lib/stages.mjs'
 
 const CONFIG = fileURLToPath(new URL('../oxlint.config.js', import.meta.url))
 
 /** One violating snippet for each rule. */
-const WRONG = {
+const VIOLATIONS = {
   'eslint/constructor-super': 'export class A extends Map { constructor() { console.log(1) } }',
   'eslint/eqeqeq': 'export const f = a => a == 1',
   'eslint/for-direction': 'for (let i = 0; i < 9; i--) f(i)',
@@ -157,16 +157,16 @@ const WRONG = {
 }
 
 /** Every rule that is enabled for at least one file. */
-const RULES = [config, ...config.overrides].flatMap(({ rules }) => Object.entries(rules).flatMap(([name, setting]) => (setting === 'off' ? [] : [name])))
+const ENABLED_RULES = [config, ...config.overrides].flatMap(({ rules }) => Object.entries(rules).flatMap(([name, setting]) => (setting === 'off' ? [] : [name])))
 /**
  * Rules whose samples need a special file, because they apply only to pure code, to plain
  * JavaScript or to non-strict scripts.
  */
-const CORE = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'quorumble/synchronous', 'typescript/require-array-sort-compare']
-const UNTYPED = Object.keys(config.overrides.find(({ env }) => env !== undefined)!.rules)
-const SLOPPY = ['eslint/no-delete-var', 'eslint/no-nonoctal-decimal-escape', 'eslint/no-with']
+const CORE_ONLY_RULES = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'quorumble/synchronous', 'typescript/require-array-sort-compare']
+const UNTYPED_RULES = Object.keys(config.overrides.find(({ env }) => env !== undefined)!.rules)
+const SLOPPY_MODE_RULES = ['eslint/no-delete-var', 'eslint/no-nonoctal-decimal-escape', 'eslint/no-with']
 
-const OUTSIDE = [
+const HOST_ACCESS = [
   'Date.now()',
   'new Date(0)',
   'performance.now()',
@@ -193,57 +193,57 @@ const OUTSIDE = [
 const UNPORTABLE = ['Math.random()', 'Math.sin(1)', 'Math.pow(2, 3)', '"a".localeCompare("b")', '(1).toLocaleString()']
 const PURE = ['src/core/chain', 'src/agent', 'src/node', 'src/sim', 'src/core/families/midnight']
 const SYNCHRONOUS = ['src/core/example.ts', 'src/agent/example.ts', 'src/node/nodeCore.ts']
-const LATE = ['export async function g() { return 1 }', 'export const g = async () => 1', "export const g = () => import('./other')"]
+const ASYNC_CODE = ['export async function g() { return 1 }', 'export const g = async () => 1', "export const g = () => import('./other')"]
 const WITH_CLOCK = ['src/sim/cli.ts', 'src/sim/fuzz.ts', 'src/core/example.test.ts', 'src/platform/browser/example.ts', 'headless/example.ts']
-const PURITY = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'eslint/no-restricted-imports', 'quorumble/synchronous']
+const PURITY_RULES = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'eslint/no-restricted-imports', 'quorumble/synchronous']
 
 const files = new Map<string, string>()
-let written = 0
+let fileCount = 0
 /**
  * Adds a sample file to the lint run.
  * @returns its path
  */
-function put(path: string, code: string): string {
+function addFile(path: string, code: string): string {
   files.set(path, `${code}\n`)
   return path
 }
-const next = () => `example${written++}.ts`
-const place = (rule: string) => {
+const nextFileName = () => `example${fileCount++}.ts`
+const pathForRule = (rule: string) => {
   const name = rule.replace('/', '-')
-  if (SLOPPY.includes(rule)) return `scripts/${name}.cjs`
-  return UNTYPED.includes(rule) ? `scripts/${name}.mjs` : `src/${CORE.includes(rule) ? 'core' : 'app'}/${name}.ts`
+  if (SLOPPY_MODE_RULES.includes(rule)) return `scripts/${name}.cjs`
+  return UNTYPED_RULES.includes(rule) ? `scripts/${name}.mjs` : `src/${CORE_ONLY_RULES.includes(rule) ? 'core' : 'app'}/${name}.ts`
 }
 
-const wrong = Object.entries(WRONG).map(([rule, code]) => [rule, put(place(rule), code)] as const)
+const violations = Object.entries(VIOLATIONS).map(([rule, code]) => [rule, addFile(pathForRule(rule), code)] as const)
 const pure = PURE.map(folder => ({
   folder,
-  hostAccess: OUTSIDE.map(code => [code, put(`${folder}/${next()}`, `export const x = ${code}`)] as const),
-  unportable: UNPORTABLE.map(code => [code, put(`${folder}/${next()}`, `export const x = ${code}`)] as const),
-  node: put(`${folder}/${next()}`, "import { readFile } from 'node:fs/promises'\nexport const x = readFile"),
-  language: put(
-    `${folder}/${next()}`,
+  hostAccess: HOST_ACCESS.map(code => [code, addFile(`${folder}/${nextFileName()}`, `export const x = ${code}`)] as const),
+  unportable: UNPORTABLE.map(code => [code, addFile(`${folder}/${nextFileName()}`, `export const x = ${code}`)] as const),
+  node: addFile(`${folder}/${nextFileName()}`, "import { readFile } from 'node:fs/promises'\nexport const x = readFile"),
+  language: addFile(
+    `${folder}/${nextFileName()}`,
     'export const x = Math.floor(7 / 2) + new Map([[1, 2n]]).size + Math.max(1, Number("3")) + [3, 1].sort((a, b) => a - b).length'
   )
 }))
-for (const path of SYNCHRONOUS) put(path, LATE.join('\n').replace('g = async', 'h = async').replace('g = () =>', 'i = () =>'))
-for (const path of WITH_CLOCK) put(path, 'export const x = Date.now() + performance.now() + Math.random()')
-const forgotten = 'async function later() { return 1 }\nlater()\nconst raw = JSON.parse("1")\nexport const x: string = raw.x'
-put('src/core/forgotten.ts', forgotten)
-put('src/core/forgotten.test.ts', forgotten)
+for (const path of SYNCHRONOUS) addFile(path, ASYNC_CODE.join('\n').replace('g = async', 'h = async').replace('g = () =>', 'i = () =>'))
+for (const path of WITH_CLOCK) addFile(path, 'export const x = Date.now() + performance.now() + Math.random()')
+const floatingPromiseCode = 'async function later() { return 1 }\nlater()\nconst raw = JSON.parse("1")\nexport const x: string = raw.x'
+addFile('src/core/forgotten.ts', floatingPromiseCode)
+addFile('src/core/forgotten.test.ts', floatingPromiseCode)
 
 /** The `[line, rule]` pairs that the linter reported for each file. */
-const said = read()
+const diagnostics = runLinter()
 
-function read(): Map<string, [string, string][]> {
+function runLinter(): Map<string, [string, string][]> {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-lint-'))
-  put('tsconfig.json', JSON.stringify({ compilerOptions: { strict: true, target: 'es2023', module: 'esnext' }, include: ['src'], exclude: ['**/*.test.ts'] }))
-  put('src/declared.d.ts', 'declare const a: unknown\ndeclare const f: (a?: unknown) => void')
-  put('oxlint.config.mjs', `export { default } from ${JSON.stringify(pathToFileURL(CONFIG).href)}`)
+  addFile('tsconfig.json', JSON.stringify({ compilerOptions: { strict: true, target: 'es2023', module: 'esnext' }, include: ['src'], exclude: ['**/*.test.ts'] }))
+  addFile('src/declared.d.ts', 'declare const a: unknown\ndeclare const f: (a?: unknown) => void')
+  addFile('oxlint.config.mjs', `export { default } from ${JSON.stringify(pathToFileURL(CONFIG).href)}`)
   for (const [path, text] of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
-  const [node = '', ...program] = tool('oxlint')
+  const [node = '', ...program] = toolCommand('oxlint')
   const { stdout, stderr } = spawnSync(node, [...program, '--type-aware', '-c', 'oxlint.config.mjs', '-f', 'unix', '.'], { cwd: folder, encoding: 'utf8' })
   rmSync(folder, { recursive: true })
   const found = new Map<string, [string, string][]>()
@@ -255,49 +255,49 @@ function read(): Map<string, [string, string][]> {
 }
 
 /** Returns which of `rules` the linter reported for a file, in line order. */
-const about = (path: string, rules: string[]) =>
-  (said.get(path) ?? [])
+const reportedRules = (path: string, rules: string[]) =>
+  (diagnostics.get(path) ?? [])
     .filter(([, rule]) => rules.includes(rule))
     .sort(([a], [b]) => Number(a) - Number(b))
     .map(([, rule]) => rule)
 
 it('has a violating snippet for every enabled rule', () => {
-  expect(Object.keys(WRONG).sort()).toEqual([...new Set(RULES)].sort())
+  expect(Object.keys(VIOLATIONS).sort()).toEqual([...new Set(ENABLED_RULES)].sort())
 })
 
-it.each(wrong)('%s reports its violating snippet', (rule, path) => {
-  expect(about(path, [rule])).toContain(rule)
+it.each(violations)('%s reports its violating snippet', (rule, path) => {
+  expect(reportedRules(path, [rule])).toContain(rule)
 })
 
 describe.each(pure)('pure code in $folder', ({ hostAccess, unportable, node, language }) => {
   it.each(hostAccess)('may not access the host environment: %s', (_, path) => {
-    expect(about(path, PURITY)).toContain('eslint/no-restricted-globals')
+    expect(reportedRules(path, PURITY_RULES)).toContain('eslint/no-restricted-globals')
   })
 
   it.each(unportable)('may not use machine-dependent functions: %s', (_, path) => {
-    expect(about(path, PURITY)).toEqual(['eslint/no-restricted-properties'])
+    expect(reportedRules(path, PURITY_RULES)).toEqual(['eslint/no-restricted-properties'])
   })
 
   it('may not import Node.js modules', () => {
-    expect(about(node, PURITY)).toEqual(['eslint/no-restricted-imports'])
+    expect(reportedRules(node, PURITY_RULES)).toEqual(['eslint/no-restricted-imports'])
   })
 
   it('may use deterministic built-ins', () => {
-    expect(about(language, PURITY)).toEqual([])
+    expect(reportedRules(language, PURITY_RULES)).toEqual([])
   })
 })
 
 it.each(SYNCHRONOUS)('rejects asynchronous code in %s', path => {
-  expect(about(path, PURITY)).toEqual(LATE.map(() => 'quorumble/synchronous'))
+  expect(reportedRules(path, PURITY_RULES)).toEqual(ASYNC_CODE.map(() => 'quorumble/synchronous'))
 })
 
 it.each(WITH_CLOCK)('allows clocks and randomness in %s', path => {
-  expect(about(path, PURITY)).toEqual([])
+  expect(reportedRules(path, PURITY_RULES)).toEqual([])
 })
 
 it('reports floating promises in source and tests, but untyped values only in source', () => {
   const lines = (path: string) =>
-    said
+    diagnostics
       .get(path)!
       .map(([line, rule]) => `${line} ${rule.replace('typescript/', '')}`)
       .sort()

@@ -18,31 +18,31 @@ import { parseArgs } from 'node:util'
 import { build } from 'vite'
 import { FAMILIES } from '../src/core/families/registry'
 import { RULES_VERSION, STATE_VERSION } from '../src/core/state/version'
-import { LIAR_KINDS } from '../src/sim/scenario'
-import type { LiarKind } from '../src/sim/scenario'
-import { countFailures, figuresOf, nameOf, newProgress, nextOfEach, note, renew, reopen, samplesOf, seedsDone, slicesLeft, sumUp, textOf } from './lib/longPlan'
+import { ADVERSARY_KINDS } from '../src/sim/scenario'
+import type { AdversaryKind } from '../src/sim/scenario'
+import { countFailures, renderResults, campaignName, newProgress, nextSeedsPerCampaign, recordResult, restartCampaigns, resetFailedSlices, pickSamples, seedsDone, remainingSlices, summariseRun, serialiseRun } from './lib/longPlan'
 import type { Campaign, LongRun, Sample, SeedResult, Slice } from './lib/longPlan'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const FIGURES = `${root}docs/FIGURES.md`
+const RESULTS_PAGE = `${root}docs/FIGURES.md`
 const BUNDLE = `${root}.cache/sim/long-${process.pid}.mjs`
 /** Lower seeds are reserved for the test suites. */
 const FIRST_SEED = 20_000
 /** How often to print progress and save the record. */
-const REPORT_MS = 30_000
+const REPORT_INTERVAL_MS = 30_000
 /** Adversaries that need their own `--attack` scenario. */
-const THINKING = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly LiarKind[]
+const STRATEGIC_ADVERSARIES = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly AdversaryKind[]
 /** Virtual minutes per seed. An attack on its own takes effect within about sixty blocks. */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
 const ROOM_SEEDS = { open: 150, adversary: 100, visitors: 75, otherVisitors: 5 } as const
 /** Campaigns with longer seeds are too slow to verify on every test run. */
-const SAMPLE_MINUTES = 10
+const MAX_SAMPLE_MINUTES = 10
 /**
  * Each process has one core, and a simulation allocates mostly short-lived objects, so a large
  * young generation is faster.
  */
-const MEMORY = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
+const GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 
 const { values } = parseArgs({
   options: {
@@ -64,16 +64,16 @@ const { values } = parseArgs({
 })
 
 /** The path of the record, and the marker of its section in docs/FIGURES.md. */
-const [RECORD, PLACE] = values.rooms ? [`${root}vectors/roomRun.json`, 'sim:rooms'] : [`${root}vectors/longRun.json`, 'sim:long']
+const [RECORD, PAGE_MARKER] = values.rooms ? [`${root}vectors/roomRun.json`, 'sim:rooms'] : [`${root}vectors/longRun.json`, 'sim:long']
 
-function stop(sentence: string): never {
-  console.error(sentence)
+function exitWithError(message: string): never {
+  console.error(message)
   process.exit(2)
 }
 
-function whole(name: 'each' | 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode', least: number): number {
+function integerOption(name: 'each' | 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode', min: number): number {
   const value = Number(values[name])
-  return Number.isInteger(value) && value >= least ? value : stop(`--${name} must be an integer of at least ${least} (got "${values[name]}").`)
+  return Number.isInteger(value) && value >= min ? value : exitWithError(`--${name} must be an integer of at least ${min} (got "${values[name]}").`)
 }
 
 if (values.help) {
@@ -92,10 +92,10 @@ if (values.help) {
   process.exit(0)
 }
 
-const commitOf = (): string => execFileSync('git', ['rev-parse', '--short=10', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
+const currentCommit = (): string => execFileSync('git', ['rev-parse', '--short=10', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
 
 /** Bundles the simulator CLI into one file. npm packages remain external. */
-async function bundle(): Promise<void> {
+async function bundleSimulator(): Promise<void> {
   const built = await build({
     root,
     configFile: false,
@@ -110,7 +110,7 @@ async function bundle(): Promise<void> {
   })
   const outputs = Array.isArray(built) ? built : [built]
   const code = outputs.flatMap(each => ('output' in each ? each.output : [])).find(each => each.type === 'chunk')?.code
-  if (code === undefined) return stop('Bundling the simulator produced no output.')
+  if (code === undefined) return exitWithError('Bundling the simulator produced no output.')
   mkdirSync(`${root}.cache/sim`, { recursive: true })
   writeFileSync(BUNDLE, code)
 }
@@ -120,17 +120,17 @@ function roomCampaigns(): Campaign[] {
   const families = FAMILIES.map(({ name }) => name)
   const base = { rules: RULES_VERSION, mode: null, nodes: 4, byzantine: 1 }
   const mix = { ...base, mix: 'room', nodes: null, minutes: ROOM_MINUTES.mix } as const
-  const people = { ...base, family: 'midnight', minutes: ROOM_MINUTES.visitors }
-  const mixedLiars = LIAR_KINDS.filter(kind => kind === 'clone' || !THINKING.some(thinking => thinking === kind))
+  const withVisitors = { ...base, family: 'midnight', minutes: ROOM_MINUTES.visitors }
+  const mixedAdversaries = ADVERSARY_KINDS.filter(kind => kind === 'clone' || !STRATEGIC_ADVERSARIES.some(strategic => strategic === kind))
   return [
     ...families.map(family => ({ ...mix, family, byzantine: 0, seeds: ROOM_SEEDS.open })),
-    ...['passing', 'groups'].map(visitors => ({ ...people, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
-    ...mixedLiars.map((adversary, i) => ({ ...mix, family: families[i % families.length]!, liars: adversary, seeds: ROOM_SEEDS.adversary })),
-    ...THINKING.flatMap(attack =>
+    ...['passing', 'groups'].map(visitors => ({ ...withVisitors, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
+    ...mixedAdversaries.map((adversary, i) => ({ ...mix, family: families[i % families.length]!, liars: adversary, seeds: ROOM_SEEDS.adversary })),
+    ...STRATEGIC_ADVERSARIES.flatMap(attack =>
       families.map(family => ({ ...base, family, attack, minutes: ROOM_MINUTES.attack, seeds: ROOM_SEEDS.adversary / families.length }))
     ),
-    { ...people, visitors: 'passing', seeds: ROOM_SEEDS.otherVisitors },
-    ...[0, 1].map(byzantine => ({ ...people, visitors: 'class', byzantine, seeds: ROOM_SEEDS.otherVisitors }))
+    { ...withVisitors, visitors: 'passing', seeds: ROOM_SEEDS.otherVisitors },
+    ...[0, 1].map(byzantine => ({ ...withVisitors, visitors: 'class', byzantine, seeds: ROOM_SEEDS.otherVisitors }))
   ]
 }
 
@@ -140,53 +140,53 @@ function roomCampaigns(): Campaign[] {
  */
 function campaigns(): Campaign[] {
   if (values.rooms) return roomCampaigns()
-  const small = whole('seeds', 0)
-  const large = whole('seeds-7', 0)
-  const ofMode = whole('seeds-mode', 0)
+  const fourNodeSeeds = integerOption('seeds', 0)
+  const sevenNodeSeeds = integerOption('seeds-7', 0)
+  const seedsPerMode = integerOption('seeds-mode', 0)
   const rules = RULES_VERSION
   return FAMILIES.flatMap(({ name, modes }): Campaign[] => [
-    { rules, family: name, mode: null, nodes: 4, byzantine: 1, seeds: small },
-    { rules, family: name, mode: null, nodes: 7, byzantine: 2, seeds: large },
-    ...modes.slice(1).map((mode): Campaign => ({ rules, family: name, mode, nodes: 4, byzantine: 1, seeds: ofMode }))
+    { rules, family: name, mode: null, nodes: 4, byzantine: 1, seeds: fourNodeSeeds },
+    { rules, family: name, mode: null, nodes: 7, byzantine: 2, seeds: sevenNodeSeeds },
+    ...modes.slice(1).map((mode): Campaign => ({ rules, family: name, mode, nodes: 4, byzantine: 1, seeds: seedsPerMode }))
   ]).filter(({ seeds }) => seeds > 0)
 }
 
-function load(): LongRun | null {
+function loadRecord(): LongRun | null {
   return existsSync(RECORD) ? (JSON.parse(readFileSync(RECORD, 'utf8')) as LongRun) : null
 }
 
-function save(run: LongRun): void {
-  writeFileSync(`${RECORD}.new`, textOf(run))
+function saveRecord(run: LongRun): void {
+  writeFileSync(`${RECORD}.new`, serialiseRun(run))
   renameSync(`${RECORD}.new`, RECORD)
-  const page = readFileSync(FIGURES, 'utf8')
-  const section = new RegExp(`(<!-- ${PLACE} -->\\n\\n)[^]*?(\\n\\n<!-- /${PLACE} -->)`)
-  const written = page.replace(section, (_, before: string, after: string) => before + figuresOf(run) + after)
-  if (written !== page) writeFileSync(FIGURES, written)
+  const page = readFileSync(RESULTS_PAGE, 'utf8')
+  const section = new RegExp(`(<!-- ${PAGE_MARKER} -->\\n\\n)[^]*?(\\n\\n<!-- /${PAGE_MARKER} -->)`)
+  const written = page.replace(section, (_, before: string, after: string) => before + renderResults(run) + after)
+  if (written !== page) writeFileSync(RESULTS_PAGE, written)
 }
 
-function begin(earlier: LongRun | null): LongRun {
+function createRecord(earlier: LongRun | null): LongRun {
   const { family } = values
   if (family !== undefined && !FAMILIES.some(({ name }) => name === family))
-    return stop(`--family must be one of ${FAMILIES.map(({ name }) => name).join(', ')} (got "${family}").`)
-  const nodes = values.nodes === undefined ? null : whole('nodes', 1)
-  return renew(earlier, campaign => (family ?? campaign.family) === campaign.family && (nodes ?? campaign.nodes) === campaign.nodes, {
+    return exitWithError(`--family must be one of ${FAMILIES.map(({ name }) => name).join(', ')} (got "${family}").`)
+  const nodes = values.nodes === undefined ? null : integerOption('nodes', 1)
+  return restartCampaigns(earlier, campaign => (family ?? campaign.family) === campaign.family && (nodes ?? campaign.nodes) === campaign.nodes, {
     minutes: 10,
-    commit: commitOf(),
+    commit: currentCommit(),
     processMs: 0,
     earlier: null,
     plan: campaigns().map(each => newProgress(each, FIRST_SEED))
   })
 }
 
-function table(run: LongRun): string[] {
+function statusLines(run: LongRun): string[] {
   const rows = run.plan.map(progress => {
     const { violations, stalls } = countFailures(progress)
-    return `  ${nameOf(progress.campaign).padEnd(32)} ${seedsDone(progress)}/${progress.campaign.seeds} seeds, ${violations} violations, ${stalls} stalls`
+    return `  ${campaignName(progress.campaign).padEnd(32)} ${seedsDone(progress)}/${progress.campaign.seeds} seeds, ${violations} violations, ${stalls} stalls`
   })
   return [`${run.commit}: ${(run.processMs / 60_000).toFixed(1)} min of process time`, ...rows]
 }
 
-const optionsOf = (campaign: Campaign, recordMinutes: number, firstSeed: number, seeds: number): string[] => {
+const simulatorArgs = (campaign: Campaign, recordMinutes: number, firstSeed: number, seeds: number): string[] => {
   const { rules = STATE_VERSION, family, mode, nodes, byzantine, attack, visitors, liars, mix = 'fixed', leaks = false, minutes = recordMinutes } = campaign
   const options = {
     mix,
@@ -214,17 +214,17 @@ let stopping = false
  * Runs seeds in a child process.
  * @returns the elapsed time in milliseconds
  */
-function simulate(options: string[], take: (result: SeedResult) => void): Promise<number> {
-  const began = performance.now()
-  const child = spawn(process.execPath, [...MEMORY, BUNDLE, '--json', '--trust-own', ...options], { stdio: ['ignore', 'pipe', 'inherit'] })
+function simulate(options: string[], onResult: (result: SeedResult) => void): Promise<number> {
+  const startedAt = performance.now()
+  const child = spawn(process.execPath, [...GC_FLAGS, BUNDLE, '--json', '--trust-own', ...options], { stdio: ['ignore', 'pipe', 'inherit'] })
   running.add(child)
-  createInterface({ input: child.stdout }).on('line', line => take(JSON.parse(line) as SeedResult))
+  createInterface({ input: child.stdout }).on('line', line => onResult(JSON.parse(line) as SeedResult))
   return new Promise((resolve, reject) => {
     child.on('close', code => {
       running.delete(child)
       // The simulator exits with 0 even if a seed failed, because that seed's result line reports
       // the failure.
-      if (code === 0 || stopping) resolve(performance.now() - began)
+      if (code === 0 || stopping) resolve(performance.now() - startedAt)
       else reject(new Error(`The simulator exited with code ${String(code)}. Options: ${options.join(' ')}`))
     })
   })
@@ -233,19 +233,19 @@ function simulate(options: string[], take: (result: SeedResult) => void): Promis
 async function runSlice(run: LongRun, { campaign: campaignIndex, slice, firstSeed, seeds }: Slice): Promise<void> {
   const progress = run.plan[campaignIndex]!
   const { campaign } = progress
-  const took = await simulate(optionsOf(campaign, run.minutes, firstSeed, seeds), result => {
-    note(progress, slice, result)
+  const elapsedMs = await simulate(simulatorArgs(campaign, run.minutes, firstSeed, seeds), result => {
+    recordResult(progress, slice, result)
     if (result.failed === null) return
-    const replay = optionsOf(campaign, run.minutes, result.seed, 1).join(' ')
-    console.log(`FAILED ${nameOf(campaign)} seed ${result.seed}: ${result.failed.message}\n  replay: npm run sim -- ${replay} --verbose`)
-    save(run)
+    const replay = simulatorArgs(campaign, run.minutes, result.seed, 1).join(' ')
+    console.log(`FAILED ${campaignName(campaign)} seed ${result.seed}: ${result.failed.message}\n  replay: npm run sim -- ${replay} --verbose`)
+    saveRecord(run)
   })
   // Add the time only after the await, because other slices update the total in the meantime.
-  run.processMs += took
+  run.processMs += elapsedMs
 }
 
 /** Processes the items in `work` with up to `jobs` running at a time. */
-async function share<T>(work: T[], jobs: number, perform: (item: T) => Promise<void>): Promise<void> {
+async function runInParallel<T>(work: T[], jobs: number, perform: (item: T) => Promise<void>): Promise<void> {
   const worker = async (): Promise<void> => {
     for (let item = work.shift(); item !== undefined && !stopping; item = work.shift()) await perform(item)
   }
@@ -258,24 +258,24 @@ async function share<T>(work: T[], jobs: number, perform: (item: T) => Promise<v
  */
 async function verify(run: LongRun, samples: Sample[], jobs: number): Promise<number> {
   let differing = 0
-  await share([...samples], jobs, async ({ campaign, seed, logHash }) => {
-    const options = optionsOf(campaign, run.minutes, seed, 1)
-    let told = 0
+  await runInParallel([...samples], jobs, async ({ campaign, seed, logHash }) => {
+    const options = simulatorArgs(campaign, run.minutes, seed, 1)
+    let resultCount = 0
     await simulate(options, result => {
-      told++
+      resultCount++
       const same = result.logHash === logHash
       if (!same) differing++
-      console.log(`${same ? 'same' : 'DIFFERENT'} history: ${nameOf(campaign)} seed ${seed}${same ? '' : `, recorded ${logHash}, now ${result.logHash}`}`)
+      console.log(`${same ? 'same' : 'DIFFERENT'} history: ${campaignName(campaign)} seed ${seed}${same ? '' : `, recorded ${logHash}, now ${result.logHash}`}`)
     })
-    if (told !== 1) throw new Error(`The simulator reported ${told} results instead of one. Options: ${options.join(' ')}`)
+    if (resultCount !== 1) throw new Error(`The simulator reported ${resultCount} results instead of one. Options: ${options.join(' ')}`)
   })
   return differing
 }
 
-function tell(run: LongRun, sinceMs: number, doneBefore: number): void {
+function printProgress(run: LongRun, elapsedMs: number, doneBefore: number): void {
   const total = run.plan.reduce((sum, { campaign }) => sum + campaign.seeds, 0)
-  const { seeds: done, violations, stalls } = sumUp(run)
-  const perMinute = ((done - doneBefore) * 60_000) / sinceMs
+  const { seeds: done, violations, stalls } = summariseRun(run)
+  const perMinute = ((done - doneBefore) * 60_000) / elapsedMs
   const left = perMinute === 0 ? '?' : ((total - done) / perMinute).toFixed(0)
   console.log(
     `${new Date().toISOString().slice(11, 19)} ${done}/${total} seeds, ${perMinute.toFixed(1)} per minute, ${left} min left, ${violations + stalls} failures`
@@ -283,14 +283,14 @@ function tell(run: LongRun, sinceMs: number, doneBefore: number): void {
 }
 
 async function main(): Promise<void> {
-  const known = load()
+  const stored = loadRecord()
   if (values.status) {
-    for (const line of known === null ? ['Nothing has been run yet.'] : table(known)) console.log(line)
+    for (const line of stored === null ? ['Nothing has been run yet.'] : statusLines(stored)) console.log(line)
     return
   }
-  const run = values.new || known === null ? begin(known) : known
-  const jobs = whole('jobs', 1)
-  await bundle()
+  const run = values.new || stored === null ? createRecord(stored) : stored
+  const jobs = integerOption('jobs', 1)
+  await bundleSimulator()
   process.on('exit', () => rmSync(BUNDLE, { force: true }))
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.on(signal, () => {
@@ -298,34 +298,34 @@ async function main(): Promise<void> {
       for (const child of running) child.kill()
     })
   }
-  const samples = samplesOf(run, 0).filter(({ campaign }) => (campaign.minutes ?? run.minutes) <= SAMPLE_MINUTES)
+  const samples = pickSamples(run, 0).filter(({ campaign }) => (campaign.minutes ?? run.minutes) <= MAX_SAMPLE_MINUTES)
   const differing = await verify(run, samples, jobs)
   if (differing > 0)
-    return stop(
+    return exitWithError(
       `The code no longer produces the histories recorded in ${RECORD}. If that is intended, start a new record with "npm run sim:long -- ${values.rooms ? '--rooms ' : ''}--new --max-minutes 5". Add --family NAME or --nodes 7 if only those campaigns changed.`
     )
   if (values.verify || stopping) return
 
-  if (values.again) run.plan.forEach(reopen)
-  run.commit = commitOf()
-  const { seeds: doneBefore } = sumUp(run)
-  const slices = values.each === undefined ? slicesLeft(run.plan) : nextOfEach(slicesLeft(run.plan), whole('each', 0)).filter(({ seeds }) => seeds > 0)
-  const began = performance.now()
+  if (values.again) run.plan.forEach(resetFailedSlices)
+  run.commit = currentCommit()
+  const { seeds: doneBefore } = summariseRun(run)
+  const slices = values.each === undefined ? remainingSlices(run.plan) : nextSeedsPerCampaign(remainingSlices(run.plan), integerOption('each', 0)).filter(({ seeds }) => seeds > 0)
+  const startedAt = performance.now()
   console.log(`${slices.length} slices left in ${RECORD}`)
   const timer = setInterval(() => {
-    save(run)
-    tell(run, performance.now() - began, doneBefore)
-  }, REPORT_MS)
-  const end = values['max-minutes'] === undefined ? null : setTimeout(() => process.kill(process.pid, 'SIGTERM'), whole('max-minutes', 1) * 60_000)
+    saveRecord(run)
+    printProgress(run, performance.now() - startedAt, doneBefore)
+  }, REPORT_INTERVAL_MS)
+  const end = values['max-minutes'] === undefined ? null : setTimeout(() => process.kill(process.pid, 'SIGTERM'), integerOption('max-minutes', 1) * 60_000)
   try {
-    await share(slices, jobs, slice => runSlice(run, slice))
+    await runInParallel(slices, jobs, slice => runSlice(run, slice))
   } finally {
     clearInterval(timer)
     if (end !== null) clearTimeout(end)
-    save(run)
+    saveRecord(run)
   }
-  for (const line of table(run)) console.log(line)
-  process.exitCode = sumUp(run).violations + sumUp(run).stalls > 0 ? 1 : 0
+  for (const line of statusLines(run)) console.log(line)
+  process.exitCode = summariseRun(run).violations + summariseRun(run).stalls > 0 ? 1 : 0
 }
 
 await main()

@@ -23,7 +23,7 @@ import { buildBlock } from '../src/core/chain/execute'
 import type { ChainRules } from '../src/core/chain/execute'
 import { encode } from '../src/core/codec'
 import { makeCertificate } from '../src/core/consensus/certificates'
-import { isLastOfEpoch, MEMBERSHIP_STAKE, STAKE_AGE } from '../src/core/consensus/validatorSet'
+import { isLastOfEpoch, MEMBERSHIP_STAKE, STAKE_MATURITY_BLOCKS } from '../src/core/consensus/validatorSet'
 import type { Signer } from '../src/core/crypto/ed25519'
 import { createInsecureSigner } from '../src/core/crypto/insecureSigner'
 import { taggedHash } from '../src/core/crypto/hash'
@@ -67,7 +67,7 @@ export interface ChainOptions {
   livingMs?: number
 }
 
-export interface MadeChain {
+export interface GeneratedChain {
   networkId: string
   /** The height of the newest block. */
   height: number
@@ -93,7 +93,7 @@ const SOURCES = [
   'scripts/makeChain.ts'
 ]
 
-const REGISTRATIONS = 100
+const REGISTRATIONS_PER_BLOCK = 100
 /** The deposit that gives a validator a weight of one. */
 const DEPOSIT = TIERS.find(({ name }) => name === 'bronze')!.deposit
 /** Covers the deposit and fees, so that later validators do not have to earn them first. */
@@ -102,7 +102,7 @@ const GRANT = 2n * DEPOSIT
  * How many blocks before a set change is decided the new validators deposit and the old ones leave.
  * Both then take effect at the end of the same epoch.
  */
-const DEPOSIT_BEFORE = STAKE_AGE
+const DEPOSIT_BEFORE = STAKE_MATURITY_BLOCKS
 const LEAVE_BEFORE = 2
 /** Blocks are written in batches, because single writes would dominate the running time. */
 const BLOCKS_PER_WRITE = 200
@@ -114,7 +114,7 @@ const HEARTBEAT_TTL = 1_000_000
  * The key index of the archive node, which is not an agent. The key is not stored, so each server
  * that loads the chain creates its own.
  */
-const SERVER = 0xffff_ffff
+const SERVER_KEY_INDEX = 0xffff_ffff
 
 const secretAt = (number: number): Uint8Array => taggedHash('long-chain-key', u32le(number))
 
@@ -122,19 +122,19 @@ const secretAt = (number: number): Uint8Array => taggedHash('long-chain-key', u3
  * Returns a fresh copy of the chain with these options. The chain is generated once and cached in
  * `.cache/`.
  */
-async function chainOf(options: ChainOptions): Promise<MadeChain> {
-  const kept = join(cache, await nameOf(options))
-  const summary = async (): Promise<Omit<MadeChain, 'dataDir'>> => JSON.parse(await readFile(join(kept, 'chain.json'), 'utf8')) as Omit<MadeChain, 'dataDir'>
+async function copyOfChain(options: ChainOptions): Promise<GeneratedChain> {
+  const cachedDir = join(cache, await cacheKey(options))
+  const summary = async (): Promise<Omit<GeneratedChain, 'dataDir'>> => JSON.parse(await readFile(join(cachedDir, 'chain.json'), 'utf8')) as Omit<GeneratedChain, 'dataDir'>
   const made = await summary().catch(async () => {
-    await make(options, kept)
+    await generateChain(options, cachedDir)
     return summary()
   })
   const dataDir = await mkdtemp(join(tmpdir(), 'quorumble-chain-'))
-  await cp(join(kept, 'data'), dataDir, { recursive: true })
+  await cp(join(cachedDir, 'data'), dataDir, { recursive: true })
   return { ...made, dataDir }
 }
 
-async function nameOf(options: ChainOptions): Promise<string> {
+async function cacheKey(options: ChainOptions): Promise<string> {
   const hash = createHash('sha256').update(JSON.stringify(options))
   for (const source of SOURCES) {
     const path = join(root, source)
@@ -148,30 +148,30 @@ async function nameOf(options: ChainOptions): Promise<string> {
  * Generates the chain in a temporary folder and then renames it, so a cached folder is always
  * complete.
  */
-async function make(options: ChainOptions, kept: string): Promise<void> {
+async function generateChain(options: ChainOptions, cachedDir: string): Promise<void> {
   await mkdir(cache, { recursive: true })
   const folder = await mkdtemp(join(cache, 'making-'))
   try {
     const dataDir = join(folder, 'data')
     const store = await openLevelStore(storeDirectory(dataDir), null)
-    const maker = new Maker(options)
+    const generator = new ChainGenerator(options)
     try {
-      await store.init(encode(Genesis, maker.rules.genesis))
+      await store.init(encode(Genesis, generator.rules.genesis))
       if (options.livingMs !== undefined) await store.identity(() => ({ secretKey: secretAt(0), name: 'Lighthouse' }))
-      await maker.run(store)
+      await generator.run(store)
     } finally {
       await store.close()
     }
-    await writeFile(join(folder, 'chain.json'), JSON.stringify(maker.summary))
-    await rename(folder, kept)
+    await writeFile(join(folder, 'chain.json'), JSON.stringify(generator.summary))
+    await rename(folder, cachedDir)
   } catch (error) {
     await rm(folder, { recursive: true, force: true })
     // Ignore the error if another process has generated the same chain in the meantime.
-    if ((await stat(kept).catch(() => null)) === null) throw error
+    if ((await stat(cachedDir).catch(() => null)) === null) throw error
   }
 }
 
-class Maker {
+class ChainGenerator {
   readonly rules: ChainRules
   readonly #options: ChainOptions
   readonly #signers: Signer[]
@@ -183,10 +183,10 @@ class Maker {
    */
   readonly #built = new Map<string, Result<WorldState>>()
   /** The epoch-end heights at which a new validator set is decided. */
-  readonly #decisions: readonly number[]
+  readonly #setChangeHeights: readonly number[]
   #batch: CommitBatch = EMPTY_BATCH
   #registered: number
-  #senders = 0
+  #payerCursor = 0
 
   constructor(options: ChainOptions) {
     const { agents, validators, changes, replaced, blocks, livingMs } = options
@@ -207,9 +207,9 @@ class Maker {
     })
     const { epochLength } = genesis
     assert(!isLastOfEpoch(blocks, epochLength), 'the newest block is not the last one of an epoch')
-    this.#decisions = Array.from({ length: changes }, (_, i) => Math.ceil((blocks * (i + 1)) / (changes + 1) / epochLength) * epochLength)
+    this.#setChangeHeights = Array.from({ length: changes }, (_, i) => Math.ceil((blocks * (i + 1)) / (changes + 1) / epochLength) * epochLength)
     const executions = { get: (hash: string) => this.#built.get(hash), set: () => undefined, made: () => undefined }
-    const signer = createInsecureSigner(secretAt(SERVER), nodeFastSign)
+    const signer = createInsecureSigner(secretAt(SERVER_KEY_INDEX), nodeFastSign)
     const opened = NodeCore.open({ genesis, signer, name: null, role: 'archive', rules: { executions } }, null, TEST_TIME)
     assert(opened.ok, 'the node opens without stored data')
     this.#core = opened.value
@@ -217,7 +217,7 @@ class Maker {
     this.rules = this.#core.rules
   }
 
-  get summary(): Omit<MadeChain, 'dataDir'> {
+  get summary(): Omit<GeneratedChain, 'dataDir'> {
     const { height, hash } = this.#core.tree.final
     return { networkId: toHex(this.rules.networkId), height, hash }
   }
@@ -231,34 +231,34 @@ class Maker {
       writing = store.commit(batch)
     }
     for (let height = 1; height <= this.#options.blocks; height++) {
-      this.#block(height)
+      this.#addBlock(height)
       if (height % BLOCKS_PER_WRITE === 0) await write()
     }
     await write()
     await writing
   }
 
-  #block(height: number): void {
+  #addBlock(height: number): void {
     const { networkId } = this.rules
     const parent = this.#core.tree.final
     const state = parent.state!
     const family = this.rules.familyOf(state)
-    const author = this.#signerOf(toHex(family.ranking(state)[0]!.publicKey))
-    const turn = family.turnOf(state, author.publicKey, clockOn(parent))
+    const proposer = this.#signerOf(toHex(family.ranking(state)[0]!.publicKey))
+    const turn = family.turnOf(state, proposer.publicKey, clockOn(parent))
     assert(turn !== null, 'the first-ranked proposer has a turn')
     const timestamp = family.timestamp(state, turn, state.timestamp + state.config.blockIntervalMs)
     const waiting = this.#transactions(height, state)
-    const built = buildBlock(this.rules, state, parent.hashBytes, author, turn, timestamp, waiting)
+    const built = buildBlock(this.rules, state, parent.hashBytes, proposer, turn, timestamp, waiting)
     assert(built.transactions.length === waiting.length, 'the block includes all pending transactions')
     const hash = blockHash(networkId, built.header)
     this.#built.clear()
     this.#built.set(toHex(hash), { ok: true, value: built.state })
-    const signature = author.sign(proposalBytes(networkId, hash))
+    const signature = proposer.sign(proposalBytes(networkId, hash))
     const announce = { header: built.header, signature, parentCertificate: [], body: [built.transactions] }
-    this.#give({ kind: 'announce', value: announce }, timestamp)
-    this.#give({ kind: 'certificate', value: this.#finality(height, hash, state) }, timestamp)
+    this.#deliver({ kind: 'announce', value: announce }, timestamp)
+    this.#deliver({ kind: 'certificate', value: this.#finalityCertificate(height, hash, state) }, timestamp)
     // Each tick writes one slice of a pending snapshot.
-    this.#take({ type: 'tick' }, timestamp)
+    this.#handle({ type: 'tick' }, timestamp)
     assert(this.#core.tree.final.height === height, 'the block is final')
   }
 
@@ -269,7 +269,7 @@ class Maker {
   }
 
   /** Builds a finality certificate signed by the smallest possible quorum. */
-  #finality(height: number, hash: Uint8Array, { currentSet }: WorldState) {
+  #finalityCertificate(height: number, hash: Uint8Array, { currentSet }: WorldState) {
     const members = [...currentSet.weights.keys()].slice(0, quorumWeight(currentSet.total))
     const votes = members.map(key => [key, signVote(this.rules.networkId, { kind: VOTE_FINALISE, height, hash }, this.#signerOf(key))] as const)
     return makeCertificate(VOTE_FINALISE, height, hash, new Map(votes))
@@ -285,13 +285,13 @@ class Maker {
     const { agents, validators, replaced } = this.#options
     if (this.#registered < agents) {
       const from = this.#registered
-      this.#registered = Math.min(agents, from + REGISTRATIONS)
+      this.#registered = Math.min(agents, from + REGISTRATIONS_PER_BLOCK)
       return this.#signers.slice(from, this.#registered).map((signer, i) => compose.register(networkId, signer, `Agent ${from + i}`))
     }
     const nonce = ({ publicKey }: Signer): number => state.agent(publicKey)!.nonce
-    const change = this.#decisions.findIndex(decided => decided === height + DEPOSIT_BEFORE || decided === height + LEAVE_BEFORE)
+    const change = this.#setChangeHeights.findIndex(decided => decided === height + DEPOSIT_BEFORE || decided === height + LEAVE_BEFORE)
     if (change >= 0) {
-      const leaves = this.#decisions[change] === height + LEAVE_BEFORE
+      const leaves = this.#setChangeHeights[change] === height + LEAVE_BEFORE
       const first = change * replaced + (leaves ? 0 : validators)
       return this.#signers.slice(first, first + replaced).map(signer => {
         if (leaves) return compose.leave(networkId, signer, nonce(signer))
@@ -302,7 +302,7 @@ class Maker {
     // The agents that never become validators take turns to send transfers.
     const payers = this.#signers.slice(validators + this.#options.changes * replaced)
     if (payers.length < 2) return []
-    const [payer, other] = [payers[this.#senders++ % payers.length]!, payers[this.#senders++ % payers.length]!]
+    const [payer, other] = [payers[this.#payerCursor++ % payers.length]!, payers[this.#payerCursor++ % payers.length]!]
     return [
       compose.transfer(networkId, payer, nonce(payer), other.publicKey, 5n, 1n),
       compose.transfer(networkId, other, nonce(other), payer.publicKey, 4n, 1n)
@@ -310,17 +310,17 @@ class Maker {
   }
 
   /** Delivers a message as already verified, because this class created its signatures. */
-  #give(message: MessageOf<GossipName>, now: number): void {
-    this.#take({ type: 'gossip', from: '', message: message as Verified<MessageOf<GossipName>> }, now)
+  #deliver(message: MessageOf<GossipName>, now: number): void {
+    this.#handle({ type: 'gossip', from: '', message: message as Verified<MessageOf<GossipName>> }, now)
   }
 
-  #take(input: Input, now: number): void {
-    for (const effect of this.#core.handle(input, now)) if (effect.type === 'commit') this.#batch = joined(this.#batch, effect.batch)
+  #handle(input: Input, now: number): void {
+    for (const effect of this.#core.handle(input, now)) if (effect.type === 'commit') this.#batch = mergeBatches(this.#batch, effect.batch)
   }
 }
 
 /** Merges two commit batches. Values in the second take precedence. */
-function joined(first: CommitBatch, second: CommitBatch): CommitBatch {
+function mergeBatches(first: CommitBatch, second: CommitBatch): CommitBatch {
   const chunks = new Map([...(first.snapshot?.chunks ?? []), ...(second.snapshot?.chunks ?? [])].map(chunk => [chunk.root, chunk]))
   const snapshot = second.snapshot ?? first.snapshot
   return {
@@ -334,11 +334,11 @@ function joined(first: CommitBatch, second: CommitBatch): CommitBatch {
   }
 }
 
-const [given] = process.argv.slice(2)
-if (given === undefined) {
+const [optionsJson] = process.argv.slice(2)
+if (optionsJson === undefined) {
   console.error(
     'Pass the chain options as JSON, for example: node --import tsx scripts/makeChain.ts \'{"blocks":301,"agents":120,"validators":30,"changes":4,"replaced":8}\''
   )
   process.exit(2)
 }
-console.log(JSON.stringify(await chainOf(JSON.parse(given) as ChainOptions)))
+console.log(JSON.stringify(await copyOfChain(JSON.parse(optionsJson) as ChainOptions)))

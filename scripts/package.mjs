@@ -9,9 +9,9 @@
 import { ensureInstalled } from './lib/setup.mjs'
 
 /** npm sets this variable only when it packs. */
-const packs = process.env.npm_package_resolved !== undefined
-if (packs || process.env.npm_lifecycle_event !== 'prepare') {
+const isPacking = process.env.npm_package_resolved !== undefined
+if (isPacking || process.env.npm_lifecycle_event !== 'prepare') {
   await ensureInstalled()
-  const { ensurePackage } = await import('./lib/installed.mjs')
-  await ensurePackage()
+  const { ensurePackageBuilt } = await import('./lib/installed.mjs')
+  await ensurePackageBuilt()
 }

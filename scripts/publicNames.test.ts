@@ -8,14 +8,14 @@ import { expect, it } from 'vitest'
 import { ENDPOINTS } from '../headless/endpoints'
 import { createMetrics } from '../headless/metrics'
 import { EXAMPLES, PRESETS } from '../src/agent/config/presets'
-import { CONFIG_KEYS, pathOf } from '../src/agent/config/schema'
+import { CONFIG_KEYS, configKeyPath } from '../src/agent/config/schema'
 import { LESSONS } from '../src/app/lab/lessons/lessons'
 import { LEVELS } from '../src/app/lab/levels/levels'
-import { pageOf } from '../src/app/lab/pages'
+import { parseLabPath } from '../src/app/lab/pages'
 import { parseRoute } from '../src/app/routes'
 import { FAMILIES } from '../src/core/families/registry'
 import { MESSAGES } from '../src/core/wire'
-import { AS_WRITTEN } from '../src/sim/asWritten/index'
+import { FLAWED_RULES } from '../src/sim/asWritten/index'
 import { MUTANTS } from '../src/sim/mutants'
 import { RECOVERY_MUTANTS } from '../src/sim/recoveryMutants'
 import { HABIT_NAMES } from '../src/sim/visitors/visits'
@@ -34,13 +34,13 @@ function collectFromTables(add) {
     metrics: metrics
       .filter(({ name }) => name.startsWith('quorumble_'))
       .flatMap(({ name, labelNames }) => [name, ...labelNames.map(label => `${name}{${label}}`)]),
-    toml: CONFIG_KEYS.flatMap(key => [pathOf(key), ...key.aliases, ...(key.kind.options ?? []).map(option => `${pathOf(key)}=${option}`)]),
+    toml: CONFIG_KEYS.flatMap(key => [configKeyPath(key), ...key.aliases, ...(key.kind.options ?? []).map(option => `${configKeyPath(key)}=${option}`)]),
     presets: [...PRESETS, ...EXAMPLES],
     modes: FAMILIES.flatMap(({ name, modes }) => modes.map(mode => `${name}:${mode}`)),
     parameters: FAMILIES.flatMap(({ name, parameters }) => Object.keys(parameters.fields).map(field => `${name},${field}`)),
     messages: Object.keys(MESSAGES),
     mutants: [...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name),
-    flawedRules: AS_WRITTEN.map(({ id }) => id),
+    flawedRules: FLAWED_RULES.map(({ id }) => id),
     visitors: HABIT_NAMES,
     // Progress in localStorage is keyed by these names.
     levels: LEVELS.map(({ name }) => name),
@@ -90,5 +90,5 @@ it.each([
 })
 
 it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])('recognises the route #/lab/%s', path => {
-  expect(pageOf(path)).not.toEqual(pageOf('no-such-page'))
+  expect(parseLabPath(path)).not.toEqual(parseLabPath('no-such-page'))
 })

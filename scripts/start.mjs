@@ -4,21 +4,21 @@
  * the foreground.
  */
 import { spawn } from 'node:child_process'
-import { whenLeftByNpm } from './lib/leftByNpm.mjs'
-import { ensurePage } from './lib/page.mjs'
+import { onNpmExit } from './lib/leftByNpm.mjs'
+import { ensurePageBuilt } from './lib/page.mjs'
 import { ensureInstalled } from './lib/setup.mjs'
 import { root } from './lib/stages.mjs'
 
 await ensureInstalled()
 
 const args = process.argv.slice(2)
-const isAnswered = ['--help', '-h', '--version'].some(question => args.includes(question))
-if (!isAnswered) ensurePage('npm start')
+const onlyPrintsInfo = ['--help', '-h', '--version'].some(flag => args.includes(flag))
+if (!onlyPrintsInfo) ensurePageBuilt('npm start')
 
 // The server detects that this process was killed when the IPC channel closes.
 const server = spawn(process.execPath, ['--import', 'tsx', 'headless/main.ts', ...args], { cwd: root, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => server.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal))
-whenLeftByNpm(() => server.kill('SIGTERM'))
+onNpmExit(() => server.kill('SIGTERM'))
 server.once('error', error => {
   console.error(`The server could not be started: ${error.message}`)
   process.exit(1)

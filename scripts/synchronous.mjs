@@ -6,13 +6,13 @@
 
 /** @param {Context} context */
 function create(context) {
-  const refuse = (/** @type {Node} */ node) => {
+  const reportIfAsync = (/** @type {Node} */ node) => {
     if (node.async) context.report({ node, message: 'Core must be synchronous. Return an effect and receive its result as an input.' })
   }
   return {
-    FunctionDeclaration: refuse,
-    FunctionExpression: refuse,
-    ArrowFunctionExpression: refuse,
+    FunctionDeclaration: reportIfAsync,
+    FunctionExpression: reportIfAsync,
+    ArrowFunctionExpression: reportIfAsync,
     ImportExpression: (/** @type {Node} */ node) => context.report({ node, message: 'Core must be synchronous. Use a static import.' })
   }
 }

@@ -8,11 +8,11 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { CHECK_NAMES, runCheck } from './lib/checks.mjs'
 import { ensureChromium } from './lib/chromium.mjs'
-import { countSummary, countVitest, replays, slowest, total } from './lib/outcome.mjs'
-import { patience } from './lib/pace.mjs'
+import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './lib/outcome.mjs'
+import { scaledTimeout } from './lib/pace.mjs'
 import { programFile } from './lib/programs.mjs'
 import { ensureInstalled } from './lib/setup.mjs'
-import { root, runCommand, tool, workOff } from './lib/stages.mjs'
+import { root, runCommand, toolCommand, drainJobs } from './lib/stages.mjs'
 import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './lib/testPlan.mjs'
 
 /**
@@ -26,7 +26,7 @@ const TIMEOUT_MS = { build: 3 * MINUTE_MS, unit: 30 * MINUTE_MS, sim: 10 * MINUT
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
 const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 /** How many of the slowest files the summary names. */
-const SLOWEST = 3
+const SLOWEST_FILE_COUNT = 3
 const REPORTS = join(root, '.cache', 'test')
 
 function readPlan() {
@@ -66,9 +66,9 @@ function record(name, { seconds, timedOut }, count, commands) {
  * @param {string} command the command that replays the stage
  * @param {CommandResult} result
  */
-function recordSingle(name, command, ending) {
-  if (!ending.ok) console.log(ending.output.trimEnd())
-  record(name, ending, { passed: ending.ok ? 1 : 0, failed: ending.ok ? 0 : 1, skipped: 0 }, [command])
+function recordSingle(name, command, result) {
+  if (!result.ok) console.log(result.output.trimEnd())
+  record(name, result, { passed: result.ok ? 1 : 0, failed: result.ok ? 0 : 1, skipped: 0 }, [command])
 }
 
 /** @param {string} file @returns {unknown} null if Vitest ended before it wrote the report */
@@ -85,40 +85,40 @@ async function runVitest(kind, config) {
   console.log(`Running the ${kind} tests …`)
   const file = join(REPORTS, `${kind}.json`)
   const reporters = ['minimal', 'json', join(root, 'scripts/progressReporter.mjs')].map(name => `--reporter=${name}`)
-  const command = [...tool('vitest'), 'run', '--config', config, ...plan[kind], ...reporters, `--outputFile.json=${file}`]
-  const ending = await runCommand(command, { timeoutMs: patience(TIMEOUT_MS[kind]), env: { QUORUMBLE_TESTS: plan.tier }, live: true })
+  const command = [...toolCommand('vitest'), 'run', '--config', config, ...plan[kind], ...reporters, `--outputFile.json=${file}`]
+  const result = await runCommand(command, { timeoutMs: scaledTimeout(TIMEOUT_MS[kind]), env: { QUORUMBLE_TESTS: plan.tier }, live: true })
   const report = readReport(file)
   const script = `npm run test:${kind} --`
   // The specs of one file share a room and build on each other, so the whole file is replayed.
-  const commands = replays(report, root, script, { wholeFiles: kind === 'e2e' })
+  const commands = replayCommandsFor(report, root, script, { wholeFiles: kind === 'e2e' })
   const wholeStage = `QUORUMBLE_TESTS=${plan.tier} ${script} ${plan[kind].map(option => `'${option}'`).join(' ')}`
-  record(kind, ending, countVitest(report, ending.ok), commands.length > 0 ? commands : [wholeStage])
-  const files = slowest(report, root).filter(({ seconds }, place) => place < SLOWEST && seconds >= 1)
+  record(kind, result, countVitest(report, result.ok), commands.length > 0 ? commands : [wholeStage])
+  const files = slowestFiles(report, root).filter(({ seconds }, index) => index < SLOWEST_FILE_COUNT && seconds >= 1)
   if (files.length > 0) console.log(`      slowest: ${files.map(each => `${each.file} ${each.seconds.toFixed(0)} s`).join(', ')}`)
 }
 
 /** @param {import('./lib/testPlan.mjs').Simulation} simulation */
 async function runSimulation({ name, script, options }) {
   const program = script === 'sim' ? [...SIMULATOR_GC_FLAGS, await programFile('simulator'), '--trust-own'] : ['--import', 'tsx', 'scripts/longRun.ts']
-  const ending = await runCommand([process.execPath, ...program, ...options.split(' ')], { timeoutMs: patience(TIMEOUT_MS.sim) })
-  recordSingle(`simulator: ${name}`, `npm run ${script} -- ${options}${script === 'sim' ? ' --trust-own' : ''}`, ending)
+  const result = await runCommand([process.execPath, ...program, ...options.split(' ')], { timeoutMs: scaledTimeout(TIMEOUT_MS.sim) })
+  recordSingle(`simulator: ${name}`, `npm run ${script} -- ${options}${script === 'sim' ? ' --trust-own' : ''}`, result)
 }
 
 async function runBrowsers() {
   console.log('Running the cross-browser tests …')
-  const ending = await runCommand([process.execPath, 'scripts/testBrowsers.mjs'], { timeoutMs: patience(TIMEOUT_MS.browsers), live: true })
-  record('browsers', ending, countSummary(ending.output, ending.ok), ['npm run test:browsers'])
+  const result = await runCommand([process.execPath, 'scripts/testBrowsers.mjs'], { timeoutMs: scaledTimeout(TIMEOUT_MS.browsers), live: true })
+  record('browsers', result, countSummary(result.output, result.ok), ['npm run test:browsers'])
 }
 
 async function runModel() {
-  const ending = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], { timeoutMs: patience(TIMEOUT_MS.model) })
-  recordSingle('model', 'npm run model', ending)
+  const result = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], { timeoutMs: scaledTimeout(TIMEOUT_MS.model) })
+  recordSingle('model', 'npm run model', result)
 }
 
 /** @returns {never} */
 function finish() {
   if (replayCommands.length > 0) console.log(`\nTo replay the failures:\n${replayCommands.join('\n')}`)
-  const { passed, failed } = total(counts)
+  const { passed, failed } = sumCounts(counts)
   console.log(`\nFinished in ${process.uptime().toFixed(0)} s.\n${passed} passed, ${failed} failed`)
   process.exit(failed === 0 ? 0 : 1)
 }
@@ -135,7 +135,7 @@ try {
   console.error(error instanceof Error ? error.message : error)
 }
 
-const build = await runCommand([...tool('vite'), 'build'], { timeoutMs: patience(TIMEOUT_MS.build), env: { NODE_ENV: 'production' } })
+const build = await runCommand([...toolCommand('vite'), 'build'], { timeoutMs: scaledTimeout(TIMEOUT_MS.build), env: { NODE_ENV: 'production' } })
 recordSingle('build', 'npm run build', build)
 // The simulator, the specs and the size check all need the build.
 if (!build.ok) finish()
@@ -148,7 +148,7 @@ const jobs = [
   ...(plan.model ? [runModel] : [])
 ]
 // One job runs beside the unit tests, and two at a time once they have finished.
-await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => workOff(jobs)), workOff(jobs)])
+await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => drainJobs(jobs)), drainJobs(jobs)])
 // Browser specs run in real time, so they get the machine to themselves.
 await runVitest('e2e', 'e2e/vitest.config.ts')
 if (plan.browsers) await runBrowsers()

@@ -10,9 +10,9 @@ import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureBrowsers } from './lib/browsers.mjs'
 import { ensureChromium } from './lib/chromium.mjs'
-import { countVitest, replays } from './lib/outcome.mjs'
+import { countVitest, replayCommandsFor } from './lib/outcome.mjs'
 import { ensureInstalled } from './lib/setup.mjs'
-import { root, runCommand, tool } from './lib/stages.mjs'
+import { root, runCommand, toolCommand } from './lib/stages.mjs'
 
 /** Ends a run that hangs. A healthy one takes a few minutes. */
 const TIMEOUT_MS = 30 * 60_000
@@ -23,7 +23,7 @@ async function runSuite() {
   await ensureChromium()
   ensureBrowsers()
   const args = process.argv.slice(2)
-  const vitest = [...tool('vitest'), 'run', '--config', 'e2e/browsers/vitest.config.ts', '--reporter=verbose', '--reporter=json', `--outputFile.json=${REPORT}`]
+  const vitest = [...toolCommand('vitest'), 'run', '--config', 'e2e/browsers/vitest.config.ts', '--reporter=verbose', '--reporter=json', `--outputFile.json=${REPORT}`]
   rmSync(REPORT, { force: true })
   const { ok, timedOut } = await runCommand([...vitest, ...args.filter(arg => arg !== '--screenshots')], {
     timeoutMs: TIMEOUT_MS,
@@ -36,7 +36,7 @@ async function runSuite() {
   const count = countVitest(report, ok)
   if (count.failed > 0) {
     // The tests of a file share a room, so they are replayed together.
-    const commands = replays(report, root, 'npm run test:browsers --', { wholeFiles: true })
+    const commands = replayCommandsFor(report, root, 'npm run test:browsers --', { wholeFiles: true })
     console.log(`To replay:\n  ${commands.join('\n  ') || 'npm run test:browsers'}`)
   }
   return count

@@ -21,12 +21,12 @@ self.addEventListener('error', event => {
 })
 
 const rtcPort = new Promise<MessagePort | null>(resolve => {
-  const first = (event: MessageEvent<{ type?: string; port?: MessagePort | null } | null>): void => {
+  const onFirstMessage = (event: MessageEvent<{ type?: string; port?: MessagePort | null } | null>): void => {
     if (event.data?.type !== RTC_PORT_MESSAGE) return
-    self.removeEventListener('message', first)
+    self.removeEventListener('message', onFirstMessage)
     resolve(event.data.port ?? null)
   }
-  self.addEventListener('message', first)
+  self.addEventListener('message', onFirstMessage)
 })
 
 expose(new NodeService(rtcPort))

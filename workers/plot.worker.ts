@@ -1,10 +1,10 @@
 /** The worker that generates and scans the plots of a tab's agent. */
 import { expose } from 'comlink'
 import { PlotService } from '../src/node/plots/plotService'
-import { breathe } from '../src/platform/breathe'
+import { yieldToEventLoop } from '../src/platform/breathe'
 import { openPlotFolder } from '../src/platform/browser/plotFolder'
-import { gpuLooker } from '../src/tab/gpuLooker'
-import { gpuPages } from '../src/tab/gpuPages'
-import { anotherLikeThis } from '../src/tab/plotHelper'
+import { createGpuScanner } from '../src/tab/gpuLooker'
+import { createGpuPageGenerator } from '../src/tab/gpuPages'
+import { spawnPlotHelper } from '../src/tab/plotHelper'
 
-expose(new PlotService({ folderOf: openPlotFolder, breathe, now: () => performance.now(), another: anotherLikeThis, card: gpuPages, cardLooker: gpuLooker }))
+expose(new PlotService({ folderOf: openPlotFolder, yieldToEventLoop, now: () => performance.now(), spawnHelper: spawnPlotHelper, gpuGenerator: createGpuPageGenerator, gpuScanner: createGpuScanner }))

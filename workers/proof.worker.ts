@@ -1,8 +1,8 @@
 /** The worker that verifies proof files for the page. */
 import { expose } from 'comlink'
 import { LISTENING } from '../src/bridge/surelyWorker'
-import { createWebCryptoFast } from '../src/platform/crypto/webCryptoFast'
+import { createWebCryptoFastVerifier } from '../src/platform/crypto/webCryptoFast'
 import { ProofChecker } from '../src/tab/proofChecker'
 
-expose(new ProofChecker(createWebCryptoFast(globalThis.crypto.subtle)))
+expose(new ProofChecker(createWebCryptoFastVerifier(globalThis.crypto.subtle)))
 self.postMessage(LISTENING)

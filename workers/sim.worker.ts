@@ -4,9 +4,9 @@ import { LISTENING } from '../src/bridge/surelyWorker'
 import { systemClock } from '../src/platform/systemClock'
 import { SimService } from '../src/sim/service/simService'
 import type { SimPlatform } from '../src/sim/simulation'
-import { tabComputeThread } from '../src/tab/computeThread'
+import { createTabComputeThread } from '../src/tab/computeThread'
 
-const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, openJudge: () => tabComputeThread(true) })
+const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, openVerifierThread: () => createTabComputeThread(true) })
 
 /** Loaded on demand, because the sandbox is half a megabyte and only user-written rules need it. */
 const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 
 /** Every wait has its own deadline and message. This only ends a test that hangs without one. */
-const LAST_RESORT_MS = 900_000
+const HANG_TIMEOUT_MS = 900_000
 
 /**
  * Runs the cross-browser suites in Chromium, Firefox and WebKit, against the built page and the
@@ -17,8 +17,8 @@ export default defineConfig({
     globalSetup: ['e2e/support/setup.ts'],
     pool: 'forks',
     fileParallelism: false,
-    testTimeout: LAST_RESORT_MS,
-    hookTimeout: LAST_RESORT_MS,
+    testTimeout: HANG_TIMEOUT_MS,
+    hookTimeout: HANG_TIMEOUT_MS,
     retry: 0,
     allowOnly: false,
     passWithNoTests: false

@@ -3,32 +3,32 @@ import decodeQR from 'qr/decode.js'
 import type { Page } from 'playwright-core'
 
 /** Gives the decoder longer than one frame, as a camera would. */
-const PATIENCE_MS = 5000
+const DECODE_TIMEOUT_MS = 5000
 
 /**
  * Returns the text of the QR code on the page.
  * @throws if the page shows no readable code
  */
-export async function readCode(screen: Page): Promise<string> {
+export async function scanQrCode(screen: Page): Promise<string> {
   const picture = `data:image/png;base64,${(await screen.screenshot()).toString('base64')}`
   // Decode the screenshot in a blank page, which has no content security policy to block the data
   // URL.
-  const film = await screen.context().newPage()
+  const blankPage = await screen.context().newPage()
   try {
-    const { height, seen, width } = await film.evaluate(async from => {
+    const { height, seen, width } = await blankPage.evaluate(async from => {
       const bitmap = await createImageBitmap(await (await fetch(from)).blob())
       const canvas = new OffscreenCanvas(bitmap.width, bitmap.height)
-      const pen = canvas.getContext('2d')!
-      pen.drawImage(bitmap, 0, 0)
-      const { data } = pen.getImageData(0, 0, canvas.width, canvas.height)
+      const drawing = canvas.getContext('2d')!
+      drawing.drawImage(bitmap, 0, 0)
+      const { data } = drawing.getImageData(0, 0, canvas.width, canvas.height)
       let brightness = ''
       for (let i = 0; i < data.length; i += 4) brightness += String.fromCharCode((data[i]! + data[i + 1]! + data[i + 2]!) / 3)
       return { width: canvas.width, height: canvas.height, seen: brightness }
     }, picture)
     const data = new Uint8Array(3 * seen.length)
     for (let i = 0; i < seen.length; i++) data.fill(seen.charCodeAt(i), 3 * i, 3 * i + 3)
-    return decodeQR({ width, height, data }, { format: 'RGB', timeLimit: PATIENCE_MS })
+    return decodeQR({ width, height, data }, { format: 'RGB', timeLimit: DECODE_TIMEOUT_MS })
   } finally {
-    await film.close()
+    await blankPage.close()
   }
 }

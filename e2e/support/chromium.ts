@@ -12,7 +12,7 @@ const LAUNCH_TIMEOUT_MS = 60_000
  * no spec needs them. Chromium honours only the last `--disable-features` flag, so this list
  * repeats those of Playwright's entries that a page could notice.
  */
-const LEFT_OUT = [
+const DISABLED_FEATURES = [
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup'],
   ...['AimEnabled', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsFirstBalancedModeAutoEnable', 'HttpsUpgrades'],
   ...['MediaRouter', 'NetworkTimeServiceQuerying', 'OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning']
@@ -20,7 +20,7 @@ const LEFT_OUT = [
 
 /** Disables the GPU, first-run pages and the browser's own background traffic. */
 export const FLAGS = [
-  `--disable-features=${LEFT_OUT.join(',')}`,
+  `--disable-features=${DISABLED_FEATURES.join(',')}`,
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -48,7 +48,7 @@ export const INSECURE_HOST = 'class.test'
 
 /** Part of util-linux, which every Debian system has. */
 const SETPRIV = '/usr/bin/setpriv'
-const ORDINARY = fileURLToPath(new URL('./ordinaryChromium.sh', import.meta.url))
+const UNPRIVILEGED_WRAPPER = fileURLToPath(new URL('./ordinaryChromium.sh', import.meta.url))
 
 /**
  * Returns the executable and environment that run Chromium with an ordinary user's scheduling
@@ -60,7 +60,7 @@ export async function ordinaryChromium(): Promise<{ executablePath: string; env:
   sandboxed ??= hasUsableSandbox(found)
   const env = process.env as Record<string, string>
   if (process.getuid?.() !== 0 || !existsSync(SETPRIV)) return { executablePath: found, env }
-  return { executablePath: ORDINARY, env: { ...env, ORDINARY_CHROMIUM: found } }
+  return { executablePath: UNPRIVILEGED_WRAPPER, env: { ...env, ORDINARY_CHROMIUM: found } }
 }
 
 /** Returns the options for Playwright's launch functions. */
@@ -83,7 +83,7 @@ export async function launchBrowser(extraArgs: readonly string[] = []): Promise<
  * Flags that emulate WebGPU on the CPU, so that GPU code runs (slowly) on any machine. Use them
  * only in a dedicated browser, because none of its pages can render while the emulated GPU is busy.
  */
-export const GRAPHICS_CARD = ['--enable-unsafe-webgpu', '--use-webgpu-adapter=swiftshader']
+export const SOFTWARE_GPU_FLAGS = ['--enable-unsafe-webgpu', '--use-webgpu-adapter=swiftshader']
 
 let shared: Promise<Browser> | null = null
 

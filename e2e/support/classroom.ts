@@ -4,10 +4,10 @@
  */
 import { devices } from 'playwright-core'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
-import { readCode } from './camera'
+import { scanQrCode } from './camera'
 import { sharedBrowser } from './chromium'
-import { look, lookAway, openPage } from './page'
-import type { Gaze } from './page'
+import { showTab, hideTab, openPage } from './page'
+import type { TabVisibility } from './page'
 import type { RunningServer } from './server'
 import { waitFor } from './wait'
 
@@ -15,7 +15,7 @@ import { waitFor } from './wait'
 export const VOTES_MS = 60_000
 export const FINAL_MS = 40_000
 /** Enough Tab presses to reach any control on the teacher's screen with a full class. */
-const MAX_TABS = 200
+const MAX_TAB_PRESSES = 200
 const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
 
 export class Classroom {
@@ -25,7 +25,7 @@ export class Classroom {
   private constructor(
     readonly server: RunningServer,
     readonly address: string,
-    readonly wall: Page,
+    readonly projector: Page,
     public teacher: Page
   ) {}
 
@@ -33,15 +33,15 @@ export class Classroom {
     const printed = async () => /http\S+#\/class\/teacher=[\w-]+/.exec(server.output())?.[0]
     const address = (await waitFor('the teacher’s address', printed, found => found !== undefined, VOTES_MS))!
     const contexts: BrowserContext[] = []
-    const wall = await openIn(contexts, `${server.url}/#/class`, { viewport: { width: 1280, height: 720 } })
-    const room = new Classroom(server, address, wall, await openIn(contexts, address))
+    const projector = await openIn(contexts, `${server.url}/#/class`, { viewport: { width: 1280, height: 720 } })
+    const room = new Classroom(server, address, projector, await openIn(contexts, address))
     room.#contexts.push(...contexts)
     await room.teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
     return room
   }
 
   get pages(): Page[] {
-    return [this.teacher, this.wall, ...this.students].filter(page => !page.isClosed())
+    return [this.teacher, this.projector, ...this.students].filter(page => !page.isClosed())
   }
 
   visit(url: string, options: BrowserContextOptions = {}): Promise<Page> {
@@ -59,11 +59,11 @@ export class Classroom {
    *   code instead
    */
   async enter(name: string, { phone = false, copy = '' } = {}): Promise<Page> {
-    const way = phone ? await readCode(this.wall) : copy === '' ? `${this.server.url}/` : copy
-    const student = await openIn(this.#contexts, way, phone ? PHONE : {}, 'unseen')
+    const joinUrl = phone ? await scanQrCode(this.projector) : copy === '' ? `${this.server.url}/` : copy
+    const student = await openIn(this.#contexts, joinUrl, phone ? PHONE : {}, 'unseen')
     this.students.push(student)
-    if (copy !== '') await this.at(student, async () => this.#typeLetters(student))
-    await this.at(student, async () => {
+    if (copy !== '') await this.asStudent(student, async () => this.#typeClassCode(student))
+    await this.asStudent(student, async () => {
       await student.getByLabel('Your name, shown to the class').fill(name)
       await press(student, /^Join as/)
       // Wait until the student has joined. The tab stays on the projector view after it is hidden
@@ -73,47 +73,47 @@ export class Classroom {
         .first()
         .waitFor()
     })
-    await this.onWall(`${name} on the projector view`, name)
+    await this.waitForProjector(`${name} on the projector view`, name)
     return student
   }
 
-  async #typeLetters(student: Page): Promise<void> {
+  async #typeClassCode(student: Page): Promise<void> {
     await press(student, 'I have a six-letter class code')
-    await student.keyboard.type((await this.wall.locator('.letters').innerText()).toLowerCase())
+    await student.keyboard.type((await this.projector.locator('.letters').innerText()).toLowerCase())
     await student.keyboard.press('Enter')
     await student.waitForURL(`${this.server.url}/**`)
   }
 
   /** Makes the student's tab visible, runs `action`, and hides the tab again. */
-  async at<T>(student: Page, does: () => Promise<T>): Promise<T> {
-    await look(student)
-    const done = await does()
-    await lookAway(student)
+  async asStudent<T>(student: Page, action: () => Promise<T>): Promise<T> {
+    await showTab(student)
+    const done = await action()
+    await hideTab(student)
     return done
   }
 
-  onWall(what: string, text: string | RegExp, ms = FINAL_MS): Promise<string> {
+  waitForProjector(what: string, text: string | RegExp, ms = FINAL_MS): Promise<string> {
     const isThere = (shown: string) => (typeof text === 'string' ? shown.includes(text) : text.test(shown))
-    return waitFor(what, () => this.wall.locator('.wall').innerText(), isThere, ms)
+    return waitFor(what, () => this.projector.locator('.wall').innerText(), isThere, ms)
   }
 
   /** Waits until the projector view shows `state` under the names of exactly `count` students. */
-  async states(state: string, count: number): Promise<void> {
-    const said = () => this.wall.locator('.wall .state').allInnerTexts()
-    await waitFor(`${count} students in the state "${state}"`, said, all => all.filter(each => each === state).length === count, VOTES_MS)
+  async waitForStates(state: string, count: number): Promise<void> {
+    const readStates = () => this.projector.locator('.wall .state').allInnerTexts()
+    await waitFor(`${count} students in the state "${state}"`, readStates, all => all.filter(each => each === state).length === count, VOTES_MS)
   }
 }
 
-async function openIn(contexts: BrowserContext[], url: string, options: BrowserContextOptions = {}, gaze: Gaze = 'seen'): Promise<Page> {
+async function openIn(contexts: BrowserContext[], url: string, options: BrowserContextOptions = {}, visibility: TabVisibility = 'seen'): Promise<Page> {
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce', ...options })
   contexts.push(context)
-  return openPage(context, url, gaze)
+  return openPage(context, url, visibility)
 }
 
 /** Presses the Tab key until `target` has focus. */
-export async function reach(page: Page, target: ReturnType<Page['locator']>): Promise<void> {
+export async function tabTo(page: Page, target: ReturnType<Page['locator']>): Promise<void> {
   await target.waitFor()
-  for (let tabs = 0; tabs < MAX_TABS; tabs++) {
+  for (let tabs = 0; tabs < MAX_TAB_PRESSES; tabs++) {
     if (await target.evaluate(element => element === document.activeElement)) return
     await page.keyboard.press('Tab')
   }
@@ -123,6 +123,6 @@ export async function reach(page: Page, target: ReturnType<Page['locator']>): Pr
 export async function press(page: Page, name: string | RegExp): Promise<void> {
   const button = page.getByRole('button', { name, disabled: false }).first()
   if (await page.evaluate(() => matchMedia('(pointer: coarse)').matches)) return button.tap()
-  await reach(page, button)
+  await tabTo(page, button)
   await page.keyboard.press('Enter')
 }

@@ -12,15 +12,15 @@ declare global {
 }
 
 /** Defines `window.settled`. The code is a string so that the test runner does not transform it. */
-export const SETTLED = `window.settled = request => new Promise((resolve, reject) => {
+export const SETTLED_SCRIPT = `window.settled = request => new Promise((resolve, reject) => {
   request.onsuccess = () => resolve(request.result)
   request.onerror = () => reject(new Error(String(request.error)))
 })`
 
 /** Returns the name of the database for one identity slot. */
-const databaseOf = (networkId: string, slot: number): string => `quorumble/${networkId.slice(0, 16)}/${slot}`
+const databaseName = (networkId: string, slot: number): string => `quorumble/${networkId.slice(0, 16)}/${slot}`
 
-export interface DiskReport {
+export interface DatabaseReport {
   finalHeight: number
   /**
    * The height of the newest snapshot. The node starts from there, and older blocks may have been
@@ -33,8 +33,8 @@ export interface DiskReport {
 }
 
 /** Checks the stored contents of an identity slot's database for consistency. */
-export async function inspectDisk(page: Page, networkId: string, slot: number): Promise<DiskReport> {
-  await page.evaluate(SETTLED)
+export async function inspectDatabase(page: Page, networkId: string, slot: number): Promise<DatabaseReport> {
+  await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(
     async name => {
       const db = await window.settled!(indexedDB.open(name))
@@ -57,7 +57,7 @@ export async function inspectDisk(page: Page, networkId: string, slot: number): 
       for (const snapshot of snapshots) if (snapshot.chunkRoots.some(root => !chunks.has(root))) torn.push(`snapshot ${snapshot.height} is missing a chunk`)
       return { finalHeight: final.height, from: newest?.height ?? 0, blocks: blocks.length, torn }
     },
-    databaseOf(networkId, slot)
+    databaseName(networkId, slot)
   )
 }
 
@@ -65,8 +65,8 @@ export async function inspectDisk(page: Page, networkId: string, slot: number): 
  * Returns the stored identity record as JSON with bytes in hex. This is what an attacker with
  * access to the disk could read.
  */
-export async function keyOnDisk(page: Page, networkId: string, slot: number): Promise<string> {
-  await page.evaluate(SETTLED)
+export async function readStoredKey(page: Page, networkId: string, slot: number): Promise<string> {
+  await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(
     async name => {
       const db = await window.settled!(indexedDB.open(name))
@@ -76,13 +76,13 @@ export async function keyOnDisk(page: Page, networkId: string, slot: number): Pr
         value instanceof Uint8Array ? Array.from(value, byte => byte.toString(16).padStart(2, '0')).join('') : value
       )
     },
-    databaseOf(networkId, slot)
+    databaseName(networkId, slot)
   )
 }
 
 /** Counts the state chunks in an identity slot's database. */
-export async function chunksOnDisk(page: Page, networkId: string, slot: number): Promise<number> {
-  await page.evaluate(SETTLED)
+export async function countStoredChunks(page: Page, networkId: string, slot: number): Promise<number> {
+  await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(
     async name => {
       const db = await window.settled!(indexedDB.open(name))
@@ -90,7 +90,7 @@ export async function chunksOnDisk(page: Page, networkId: string, slot: number):
       db.close()
       return count
     },
-    databaseOf(networkId, slot)
+    databaseName(networkId, slot)
   )
 }
 
@@ -98,8 +98,8 @@ export async function chunksOnDisk(page: Page, networkId: string, slot: number):
  * Copies a database into the page's memory, for a later `restoreDatabase` on the same page.
  * @returns the final height in the copy, which the node may already have passed
  */
-export async function copyDisk(page: Page, networkId: string, slot: number): Promise<number> {
-  await page.evaluate(SETTLED)
+export async function copyDatabase(page: Page, networkId: string, slot: number): Promise<number> {
+  await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(
     async name => {
       const db = await window.settled!(indexedDB.open(name))
@@ -114,7 +114,7 @@ export async function copyDisk(page: Page, networkId: string, slot: number): Pro
       db.close()
       return (await final)?.height ?? 0
     },
-    databaseOf(networkId, slot)
+    databaseName(networkId, slot)
   )
 }
 
@@ -122,8 +122,8 @@ export async function copyDisk(page: Page, networkId: string, slot: number): Pro
  * Replaces a database's contents with this page's copy. The node that owns the database must be
  * stopped.
  */
-export async function restoreDisk(page: Page, networkId: string, slot: number): Promise<void> {
-  await page.evaluate(SETTLED)
+export async function restoreDatabase(page: Page, networkId: string, slot: number): Promise<void> {
+  await page.evaluate(SETTLED_SCRIPT)
   await page.evaluate(
     async name => {
       const { databaseCopy } = window as unknown as { databaseCopy: { store: string; keys: IDBValidKey[]; values: unknown[] }[] }
@@ -143,12 +143,12 @@ export async function restoreDisk(page: Page, networkId: string, slot: number): 
       })
       db.close()
     },
-    databaseOf(networkId, slot)
+    databaseName(networkId, slot)
   )
 }
 
 /** The name of an unrelated database on the same origin, used to fill the quota. */
-const HOARD = 'hoarder'
+const FILLER_DATABASE = 'hoarder'
 
 /**
  * Fills the origin's storage quota to the last KiB with unrelated data.
@@ -158,7 +158,7 @@ const HOARD = 'hoarder'
  * only up to the quota, and then makes small writes until one fails.
  * @param quotaBytes the quota that the caller has set for the context
  */
-export async function hoardDisk(page: Page, quotaBytes: number): Promise<void> {
+export async function fillQuota(page: Page, quotaBytes: number): Promise<void> {
   await page.evaluate(
     async ([name, quota]) => {
       const opening = indexedDB.open(name)
@@ -172,27 +172,27 @@ export async function hoardDisk(page: Page, quotaBytes: number): Promise<void> {
         const tx = opening.result.transaction('hoard', 'readwrite')
         tx.objectStore('hoard').add(crypto.getRandomValues(new Uint8Array(Math.min(size, 65536))))
         if (size > 65536) for (let i = 1; i < size / 65536; i++) tx.objectStore('hoard').add(crypto.getRandomValues(new Uint8Array(65536)))
-        const kept = await new Promise(resolve => {
+        const committed = await new Promise(resolve => {
           tx.oncomplete = () => resolve(true)
           tx.onabort = () => resolve(false)
         })
-        if (kept === true) taken += size
+        if (committed === true) taken += size
         else size /= 2
       }
       opening.result.close()
     },
-    [HOARD, quotaBytes] as const
+    [FILLER_DATABASE, quotaBytes] as const
   )
 }
 
 /** Deletes the data that `fillQuota` wrote. */
-export async function releaseDisk(page: Page): Promise<void> {
-  await eraseDatabase(page, HOARD)
+export async function freeQuota(page: Page): Promise<void> {
+  await eraseDatabase(page, FILLER_DATABASE)
 }
 
 /** Deletes an identity slot's database. The node that owns it must be stopped. */
-export async function wipeDisk(page: Page, networkId: string, slot: number): Promise<void> {
-  await eraseDatabase(page, databaseOf(networkId, slot))
+export async function wipeDatabase(page: Page, networkId: string, slot: number): Promise<void> {
+  await eraseDatabase(page, databaseName(networkId, slot))
 }
 
 async function eraseDatabase(page: Page, name: string): Promise<void> {

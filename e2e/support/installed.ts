@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { probePort } from './server'
-import { patience, waitFor } from './wait'
+import { scaleTimeout, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -23,7 +23,7 @@ export type Source = 'npm pack' | 'git URL' | 'Containerfile'
 const INSTALL_MS = 300_000
 const START_MS = 30_000
 /** The user and group ID of `nobody`, on every system that has a root user. */
-const NOBODY = 65_534
+const UNPRIVILEGED_UID = 65_534
 
 /**
  * The environment for child processes, without the variables that npm and the test runner set for
@@ -38,7 +38,7 @@ async function npm(cwd: string, ...args: string[]): Promise<void> {
   await promisify(execFile)('npm', [...args, ...quick], {
     cwd,
     env: environment,
-    timeout: Math.ceil(patience(INSTALL_MS)),
+    timeout: Math.ceil(scaleTimeout(INSTALL_MS)),
     shell: process.platform === 'win32'
   })
 }
@@ -49,14 +49,14 @@ export interface Installed {
   /** The names of all installed packages. */
   packages: string[]
   /** Runs `quorumble` until it exits. `node` does the same for a script in the folder. */
-  command(...args: string[]): Promise<Ended>
-  node(...args: string[]): Promise<Ended>
+  command(...args: string[]): Promise<ExitResult>
+  node(...args: string[]): Promise<ExitResult>
   /** Runs the server on a free port until `stop` is called, which returns the exit code. */
   serve(...args: string[]): Promise<{ url: string; output(): string; stop(): Promise<number | null> }>
   remove(): Promise<void>
 }
 
-interface Ended {
+interface ExitResult {
   code: number | null
   output: string
 }
@@ -74,31 +74,31 @@ const INSTALL: Record<Source, (top: string, folder: string) => Promise<string>> 
     return join(folder, 'node_modules', 'quorumble', 'program', 'quorumble.mjs')
   },
   Containerfile: async (top, folder) => {
-    const here = (text: string): string => text.replaceAll('/tmp', top).replaceAll('/opt/quorumble', folder)
+    const localise = (text: string): string => text.replaceAll('/tmp', top).replaceAll('/opt/quorumble', folder)
     const text = await readFile(join(root, 'Containerfile'), 'utf8')
-    for (const [, step] of text.matchAll(/^RUN (npm .+)$/gm)) await promisify(execFile)('sh', ['-c', here(step!)], { cwd: root, env: environment })
-    return here(/^ENTRYPOINT \["(.+)"\]$/m.exec(text)![1]!)
+    for (const [, step] of text.matchAll(/^RUN (npm .+)$/gm)) await promisify(execFile)('sh', ['-c', localise(step!)], { cwd: root, env: environment })
+    return localise(/^ENTRYPOINT \["(.+)"\]$/m.exec(text)![1]!)
   }
 }
 
 export async function install(source: Source): Promise<Installed> {
   const top = await mkdtemp(join(tmpdir(), 'quorumble-installed-'))
   const [folder, home] = [join(top, 'empty'), join(top, 'home')]
-  const ordinary = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {}
+  const user = process.getuid?.() === 0 ? { uid: UNPRIVILEGED_UID, gid: UNPRIVILEGED_UID } : {}
   await chmod(top, 0o755)
   for (const each of [folder, home]) await mkdir(each)
-  if (ordinary.uid !== undefined) await chown(home, ordinary.uid, ordinary.gid)
+  if (user.uid !== undefined) await chown(home, user.uid, user.gid)
   const remove = () => rm(top, { recursive: true, force: true })
   const program = await INSTALL[source](top, folder).catch(async (error: unknown) => {
     await remove()
     throw error
   })
   const start = (args: readonly string[]) => {
-    const child = spawn(process.execPath, args, { cwd: folder, env: { ...environment, HOME: home, XDG_DATA_HOME: '' }, ...ordinary })
-    let said = ''
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()))
+    const child = spawn(process.execPath, args, { cwd: folder, env: { ...environment, HOME: home, XDG_DATA_HOME: '' }, ...user })
+    let printed = ''
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
     const end = new Promise<number | null>(resolve => child.once('close', resolve))
-    return { child, end, output: () => said }
+    return { child, end, output: () => printed }
   }
   const node = async (...args: string[]) => {
     const { end, output } = start(args)

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 
-interface HeldWorkers {
+interface WorkerControls {
   /** Pauses the workers in the debugger, so that no timer fires and no message is handled. */
   pause(): Promise<void>
   resume(): Promise<void>
@@ -13,7 +13,7 @@ interface HeldWorkers {
   release(): Promise<void>
 }
 
-async function holdWorkers(page: Page): Promise<HeldWorkers> {
+async function attachToWorkers(page: Page): Promise<WorkerControls> {
   const session = await page.context().newCDPSession(page)
   const workers: string[] = []
   session.on('Target.attachedToTarget', ({ sessionId, targetInfo }) => {
@@ -21,17 +21,17 @@ async function holdWorkers(page: Page): Promise<HeldWorkers> {
   })
   await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false })
   let id = 0
-  const tell = async (method: string): Promise<void> => {
+  const sendToWorkers = async (method: string): Promise<void> => {
     const message = () => JSON.stringify({ id: ++id, method, params: {} })
     await Promise.all(workers.map(sessionId => session.send('Target.sendMessageToTarget', { sessionId, message: message() })))
   }
-  await tell('Debugger.enable')
+  await sendToWorkers('Debugger.enable')
   return {
-    pause: () => tell('Debugger.pause'),
-    resume: () => tell('Debugger.resume'),
+    pause: () => sendToWorkers('Debugger.pause'),
+    resume: () => sendToWorkers('Debugger.resume'),
     async release() {
-      await tell('Debugger.resume')
-      await tell('Debugger.disable')
+      await sendToWorkers('Debugger.resume')
+      await sendToWorkers('Debugger.disable')
       await session.detach()
     }
   }
@@ -42,7 +42,7 @@ async function holdWorkers(page: Page): Promise<HeldWorkers> {
  * @returns a function that resumes them
  */
 export async function freezeWorkers(page: Page): Promise<() => Promise<void>> {
-  const workers = await holdWorkers(page)
+  const workers = await attachToWorkers(page)
   await workers.pause()
   return () => workers.release()
 }
@@ -54,10 +54,10 @@ export async function freezeWorkers(page: Page): Promise<() => Promise<void>> {
  * @returns a function that ends the throttling
  */
 export async function throttleWorkers(page: Page, runsMs: number): Promise<() => Promise<void>> {
-  const workers = await holdWorkers(page)
-  let isOn = true
-  const turns = (async () => {
-    while (isOn) {
+  const workers = await attachToWorkers(page)
+  let isThrottling = true
+  const throttling = (async () => {
+    while (isThrottling) {
       await workers.pause()
       await sleep(1000 - runsMs)
       await workers.resume()
@@ -65,8 +65,8 @@ export async function throttleWorkers(page: Page, runsMs: number): Promise<() =>
     }
   })()
   return async () => {
-    isOn = false
-    await turns
+    isThrottling = false
+    await throttling
     await workers.release()
   }
 }

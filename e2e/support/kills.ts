@@ -7,7 +7,7 @@
  * again with its old identity, unless its database was erased.
  */
 import type { BrowserContext, Page } from 'playwright-core'
-import { hoardDisk, inspectDisk, releaseDisk, wipeDisk } from './disk'
+import { fillQuota, inspectDatabase, freeQuota, wipeDatabase } from './disk'
 import { crashTab } from './interference'
 import { joinTab, serverStatus, status, waitForStatus } from './node'
 import { openPage } from './page'
@@ -19,7 +19,7 @@ import { waitFor } from './wait'
 const TABS = 3
 /** A short interval makes a kill more likely to interrupt a write. */
 const BLOCK_INTERVAL_MS = 500
-const PATIENCE_MS = 180_000
+const TIMEOUT_MS = 180_000
 /**
  * The longest random delay before a kill. It spans several blocks, so that a kill can land at any
  * point in a round.
@@ -30,9 +30,9 @@ const QUOTA_BYTES = 20 * 1024 * 1024
  * How many blocks pass between checks of the two tabs that share a key. Their logs hold more than
  * this, so no entry is missed.
  */
-const LOOK_EVERY = 10
+const LOG_CHECK_INTERVAL_BLOCKS = 10
 
-export interface KillFigures {
+export interface KillStats {
   kills: number
   /** The number of databases found to be inconsistent. */
   torn: number
@@ -53,7 +53,7 @@ export interface KillFigures {
 }
 
 /** The results of running two tabs with the same key. */
-export interface TwinFigures {
+export interface SharedKeyStats {
   /** The number of blocks finalised during the run. */
   heights: number
   doubleVotes: number
@@ -66,15 +66,15 @@ export interface TwinFigures {
   forks: number
 }
 
-const NONE: KillFigures = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
+const EMPTY_STATS: KillStats = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
 
-export class KillRange {
+export class KillHarness {
   readonly #finals = new Map<number, string>()
   #agents: string[] = []
   #pages: Page[] = []
   #networkId = ''
   /** The height of the newest snapshot that any tab has stored to start from. */
-  #from = 0
+  #snapshotHeight = 0
 
   private constructor(
     private server: RunningServer,
@@ -85,17 +85,17 @@ export class KillRange {
   ) {}
 
   /** Starts a server and three tabs of one browser, and waits until all four are validators. */
-  static async open(seed: number): Promise<KillRange> {
+  static async open(seed: number): Promise<KillHarness> {
     const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
     const profile = await ProfileBrowser.create()
-    const range = new KillRange(server, profile, await profile.start(), drawsFrom(seed))
-    await range.#openTabs()
-    for (const page of range.#pages)
-      await waitForStatus(page, 'all nodes to be validators', each => each.validator && each.quorum.validators === TABS + 1, PATIENCE_MS)
-    const all = await Promise.all(range.#pages.map(page => status(page)))
-    range.#agents = all.map(each => each.agentId)
-    range.#networkId = all[0]!.networkId
-    return range
+    const harness = new KillHarness(server, profile, await profile.start(), seededRandom(seed))
+    await harness.#openTabs()
+    for (const page of harness.#pages)
+      await waitForStatus(page, 'all nodes to be validators', each => each.validator && each.quorum.validators === TABS + 1, TIMEOUT_MS)
+    const all = await Promise.all(harness.#pages.map(page => status(page)))
+    harness.#agents = all.map(each => each.agentId)
+    harness.#networkId = all[0]!.networkId
+    return harness
   }
 
   async close(): Promise<void> {
@@ -111,7 +111,7 @@ export class KillRange {
     return this.server.output()
   }
 
-  async crashRenderers(kills: number): Promise<KillFigures> {
+  async crashRenderers(kills: number): Promise<KillStats> {
     return this.#repeat(kills, async () => {
       const tab = Math.floor(this.random() * TABS)
       await crashTab(this.#pages[tab]!)
@@ -121,7 +121,7 @@ export class KillRange {
     })
   }
 
-  async killBrowsers(kills: number): Promise<KillFigures> {
+  async killBrowsers(kills: number): Promise<KillStats> {
     return this.#repeat(kills, async () => {
       await this.profile.kill()
       this.context = await this.profile.start()
@@ -129,7 +129,7 @@ export class KillRange {
     })
   }
 
-  async killServers(kills: number): Promise<KillFigures> {
+  async killServers(kills: number): Promise<KillStats> {
     return this.#repeat(kills, async () => {
       const { port, dataDir } = this.server
       await this.server.kill()
@@ -143,12 +143,12 @@ export class KillRange {
    * Kills the browser and erases one database before restarting it, as "delete site data" would.
    * The affected tab becomes a new agent, which the room must admit.
    */
-  async wipeDatabases(kills: number): Promise<KillFigures> {
+  async wipeDatabases(kills: number): Promise<KillStats> {
     return this.#repeat(kills, async () => {
       await this.profile.kill()
       this.context = await this.profile.start()
       const bystander = await openPage(this.context, `${this.server.url}/healthz`)
-      await wipeDisk(bystander, this.#networkId, Math.floor(this.random() * TABS))
+      await wipeDatabase(bystander, this.#networkId, Math.floor(this.random() * TABS))
       await bystander.close()
       const since = await this.#openTabs()
       for (const page of this.#pages)
@@ -156,7 +156,7 @@ export class KillRange {
           page,
           'the new agent to replace the erased one as a validator',
           each => each.validator && each.quorum.validators === TABS + 1,
-          PATIENCE_MS
+          TIMEOUT_MS
         )
       return since
     })
@@ -166,20 +166,20 @@ export class KillRange {
    * Fills the origin's 20 MiB quota with unrelated data until a node reports failing writes, and
    * then frees it.
    */
-  async fillDisks(times: number): Promise<KillFigures> {
+  async exhaustQuota(times: number): Promise<KillStats> {
     return this.#repeat(times, async () => {
       const page = this.#pages[0]!
       const cdp = await this.context.newCDPSession(page)
       const origin = new URL(this.server.url).origin
       await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: QUOTA_BYTES })
-      await hoardDisk(page, QUOTA_BYTES)
+      await fillQuota(page, QUOTA_BYTES)
       await waitFor(
         'a tab to report failing writes',
         () => Promise.all(this.#pages.map(each => status(each))),
         all => all.some(({ reasonCode }) => reasonCode === 'store-doubtful'),
-        PATIENCE_MS
+        TIMEOUT_MS
       )
-      await releaseDisk(page)
+      await freeQuota(page)
       const since = Date.now()
       await cdp.send('Storage.overrideQuotaForOrigin', { origin })
       await cdp.detach()
@@ -191,42 +191,42 @@ export class KillRange {
    * Opens another tab with the first tab's key, a separate database and no lock between them, and
    * runs both for `heights` final blocks.
    */
-  async twinKeys(heights: number): Promise<TwinFigures> {
+  async runWithSharedKey(heights: number): Promise<SharedKeyStats> {
     const first = this.#pages[0]!
-    const twin = await this.#openTab()
+    const duplicate = await this.#openTab()
     const key = await first.evaluate(() => window.quorumble!.exportKey())
     if (!key.ok) throw new Error(key.message)
-    const taken = await twin.evaluate(text => window.quorumble!.importKey(text), key.value)
+    const taken = await duplicate.evaluate(text => window.quorumble!.importKey(text), key.value)
     if (!taken.ok) throw new Error(taken.message)
-    await twin.evaluate(() => window.quorumble!.restart())
+    await duplicate.evaluate(() => window.quorumble!.restart())
     const { agentId, finalHeight: from } = await status(first)
-    await waitForStatus(twin, 'the second tab to run as the same agent', each => each.agentId === agentId, PATIENCE_MS)
-    const both = [first, twin] as const
+    await waitForStatus(duplicate, 'the second tab to run as the same agent', each => each.agentId === agentId, TIMEOUT_MS)
+    const both = [first, duplicate] as const
     const heldBack: [Set<number>, Set<number>] = [new Set(), new Set()]
-    const told = new Set<string>()
+    const evidenceLines = new Set<string>()
     let doubleVotes = 0
     let last = from
     while (last < from + heights) {
-      const next = Math.min(last + LOOK_EVERY, from + heights)
+      const next = Math.min(last + LOG_CHECK_INTERVAL_BLOCKS, from + heights)
       const all = await waitFor(
         `both tabs with the same key to reach height ${next}`,
         () => Promise.all(both.map(page => status(page))),
         found => found.every(({ finalHeight }) => finalHeight >= next),
-        PATIENCE_MS
+        TIMEOUT_MS
       )
       last = Math.max(next, ...all.map(({ finalHeight }) => finalHeight))
       for (const [i, page] of both.entries())
         for (const { text } of (await page.evaluate(() => window.quorumble!.log())) as { text: string }[]) {
           const at = /^Abstained at #(\d+)/.exec(text)?.[1]
           if (at !== undefined) heldBack[i]!.add(Number(at))
-          if (text.includes('That is evidence')) told.add(text)
+          if (text.includes('That is evidence')) evidenceLines.add(text)
         }
-      doubleVotes = Math.max(doubleVotes, await this.#evidence())
+      doubleVotes = Math.max(doubleVotes, await this.#countEvidence())
     }
-    for (const text of told) console.log(text)
-    await this.#note()
-    const forks = await this.#lostFinals()
-    await twin.close()
+    for (const text of evidenceLines) console.log(text)
+    await this.#recordFinalBlocks()
+    const forks = await this.#countLostFinalBlocks()
+    await duplicate.close()
     return { heights: last - from, doubleVotes, heldBack: [heldBack[0].size, heldBack[1].size], forks }
   }
 
@@ -235,27 +235,27 @@ export class KillRange {
    * @param kill injects the fault and returns the time at which recovery began, in Unix
    *   milliseconds
    */
-  async #repeat(kills: number, kill: () => Promise<number>): Promise<KillFigures> {
-    const figures = { ...NONE }
+  async #repeat(kills: number, kill: () => Promise<number>): Promise<KillStats> {
+    const stats = { ...EMPTY_STATS }
     for (let i = 0; i < kills; i++) {
-      await this.#note()
+      await this.#recordFinalBlocks()
       await new Promise(resolve => setTimeout(resolve, this.random() * MAX_PAUSE_MS))
       const since = await kill()
-      figures.kills++
+      stats.kills++
       for (let slot = 0; slot < TABS; slot++) {
-        const { torn, from } = await inspectDisk(this.#pages[0]!, this.#networkId, slot)
-        this.#from = Math.max(this.#from, from)
-        if (torn.length > 0) figures.torn++
+        const { torn, from } = await inspectDatabase(this.#pages[0]!, this.#networkId, slot)
+        this.#snapshotHeight = Math.max(this.#snapshotHeight, from)
+        if (torn.length > 0) stats.torn++
         for (const what of torn) console.log(`kill ${i}, slot ${slot}: ${what}`)
       }
-      await this.#backAtTheTip()
-      figures.back++
-      figures.slowestReturnMs = Math.max(figures.slowestReturnMs, Date.now() - since)
-      figures.lost += await this.#lostFinals()
-      figures.thrownAway += await this.#thrownAway()
-      figures.doubleVotes = Math.max(figures.doubleVotes, await this.#evidence())
+      await this.#waitForRecovery()
+      stats.back++
+      stats.slowestReturnMs = Math.max(stats.slowestReturnMs, Date.now() - since)
+      stats.lost += await this.#countLostFinalBlocks()
+      stats.thrownAway += await this.#countReplacedAgents()
+      stats.doubleVotes = Math.max(stats.doubleVotes, await this.#countEvidence())
     }
-    return figures
+    return stats
   }
 
   /**
@@ -273,7 +273,7 @@ export class KillRange {
   }
 
   /** Records each node's latest final block, which must never change afterwards. */
-  async #note(): Promise<void> {
+  async #recordFinalBlocks(): Promise<void> {
     for (const each of await Promise.all([...this.#pages.map(page => status(page)), serverStatus(this.server.url)]))
       this.#finals.set(each.finalHeight, each.finalHash)
   }
@@ -281,7 +281,7 @@ export class KillRange {
   /**
    * Waits until all nodes are past every recorded final block and within two blocks of each other.
    */
-  async #backAtTheTip(): Promise<void> {
+  async #waitForRecovery(): Promise<void> {
     const before = Math.max(0, ...this.#finals.keys())
     await waitFor(
       `all nodes to catch up past height ${before}`,
@@ -290,11 +290,11 @@ export class KillRange {
         return all.map(({ finalHeight }) => finalHeight)
       },
       heights => Math.min(...heights) > before && Math.max(...heights) - Math.min(...heights) <= 2,
-      PATIENCE_MS
+      TIMEOUT_MS
     )
   }
 
-  async #lostFinals(): Promise<number> {
+  async #countLostFinalBlocks(): Promise<number> {
     let lost = 0
     const newest = [...this.#finals].sort((a, b) => b[0] - a[0]).slice(0, 8)
     for (const [height, hash] of newest) {
@@ -302,15 +302,15 @@ export class KillRange {
         const found = await page.evaluate(async at => window.quorumble!.block(at), height)
         // Blocks below a snapshot may have been pruned, but a different block at such a height
         // still counts as a loss.
-        const gone = found.ok ? found.value.hash !== hash : height >= this.#from
-        if (gone) console.log(`final block ${height} is ${found.ok ? 'different' : 'missing'}; the newest snapshot is at height ${this.#from}`)
+        const gone = found.ok ? found.value.hash !== hash : height >= this.#snapshotHeight
+        if (gone) console.log(`final block ${height} is ${found.ok ? 'different' : 'missing'}; the newest snapshot is at height ${this.#snapshotHeight}`)
         if (gone) lost++
       }
     }
     return lost
   }
 
-  async #thrownAway(): Promise<number> {
+  async #countReplacedAgents(): Promise<number> {
     const now = await Promise.all(this.#pages.map(async page => (await status(page)).agentId))
     const fresh = now.filter(agentId => !this.#agents.includes(agentId))
     this.#agents = now
@@ -321,7 +321,7 @@ export class KillRange {
    * Counts the evidence of equivocation in the tabs' logs and in the server's metrics, which
    * include what the server counted before a restart.
    */
-  async #evidence(): Promise<number> {
+  async #countEvidence(): Promise<number> {
     const metrics = await (await fetch(`${this.server.url}/metrics`)).text()
     let seen = Number(/quorumble_events\{event="evidence"\} (\d+)/.exec(metrics)?.[1] ?? 0)
     for (const page of this.#pages) {
@@ -333,7 +333,7 @@ export class KillRange {
 }
 
 /** Returns a mulberry32 generator, which is small and gives the same sequence on every platform. */
-function drawsFrom(seed: number): () => number {
+function seededRandom(seed: number): () => number {
   let state = seed >>> 0
   return () => {
     state = (state + 0x6d2b79f5) >>> 0

@@ -8,12 +8,12 @@ import { join } from 'node:path'
 import { chromium } from 'playwright-core'
 import type { BrowserContext, Page } from 'playwright-core'
 import { launchOptions, sharedBrowser } from './chromium'
-import { SETTLED } from './disk'
+import { SETTLED_SCRIPT } from './disk'
 import { consoleOf, recordConsole } from './page'
 import { waitFor } from './wait'
 import type { WireMeter } from './wireMeter'
 
-export interface LightFigures {
+export interface LightSyncStats {
   /** The time until the page was ready to join. A real user's reaction time is not included. */
   pageMs: number
   /** The time until the page had verified a head at or above the target height. */
@@ -34,7 +34,7 @@ export interface LightFigures {
 }
 
 /** The measurements that the page records with its own clock. */
-interface Notes {
+interface Measurements {
   pageMs?: number
   headMs?: number
   newestMs?: number
@@ -43,7 +43,7 @@ interface Notes {
   hash?: string
 }
 
-const PATIENCE_MS = 60_000
+const TIMEOUT_MS = 60_000
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
 
 /**
@@ -51,7 +51,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
  * exists and records the node's progress. The code is a string so that the test runner does not
  * transform it.
  */
-const noting = (height: number): string => `{
+const measuringScript = (height: number): string => `{
   const notes = (window.lightNotes = {})
   const press = () => {
     const api = window.quorumble
@@ -104,23 +104,23 @@ export class LightTab {
 
   static async #in(context: BrowserContext, page: Page, meter: WireMeter, height: number, close: () => Promise<void>): Promise<LightTab> {
     recordConsole(page)
-    await context.addInitScript({ content: noting(height) })
+    await context.addInitScript({ content: measuringScript(height) })
     return new LightTab(page, meter, height, close)
   }
 
   /** Loads the page and measures the sync. A visit after `leave` reuses the same profile. */
-  async visit(): Promise<LightFigures> {
+  async visit(): Promise<LightSyncStats> {
     this.meter.reset()
     await this.page.goto(this.meter.url)
-    const read = (): Promise<Notes> => this.page.evaluate(() => (window as unknown as { lightNotes: Notes }).lightNotes)
+    const read = (): Promise<Measurements> => this.page.evaluate(() => (window as unknown as { lightNotes: Measurements }).lightNotes)
     try {
       await this.page.waitForFunction(
         () => {
-          const { headMs, newestMs } = (window as unknown as { lightNotes: Notes }).lightNotes
+          const { headMs, newestMs } = (window as unknown as { lightNotes: Measurements }).lightNotes
           return headMs !== undefined && newestMs !== undefined
         },
         undefined,
-        { timeout: PATIENCE_MS, polling: 50 }
+        { timeout: TIMEOUT_MS, polling: 50 }
       )
     } catch (error) {
       throw new Error(`The light node did not verify a head. Measurements: ${JSON.stringify(await read())}. Console:\n${consoleOf(this.page).join('\n')}`, { cause: error })
@@ -135,7 +135,7 @@ export class LightTab {
    * would not return before the write has finished.
    */
   async leave(): Promise<void> {
-    await this.page.evaluate(SETTLED)
+    await this.page.evaluate(SETTLED_SCRIPT)
     await waitFor(
       'a stored state header',
       () =>
@@ -147,7 +147,7 @@ export class LightTab {
           return Math.max(0, ...(heights as number[]))
         }),
       newest => newest >= this.height,
-      PATIENCE_MS
+      TIMEOUT_MS
     )
     await this.page.goto('about:blank')
   }

@@ -5,9 +5,9 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { programFile } from '../../scripts/lib/programs.mjs'
-import type { ChainOptions, MadeChain } from '../../scripts/makeChain'
+import type { ChainOptions, GeneratedChain } from '../../scripts/makeChain'
 
-export async function longChain(options: ChainOptions): Promise<MadeChain> {
+export async function longChain(options: ChainOptions): Promise<GeneratedChain> {
   const { stdout } = await promisify(execFile)(process.execPath, [await programFile('makeChain'), JSON.stringify(options)])
-  return JSON.parse(stdout) as MadeChain
+  return JSON.parse(stdout) as GeneratedChain
 }

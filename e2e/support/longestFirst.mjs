@@ -12,8 +12,8 @@ const LONGEST = ['mainJob.spec.ts', 'room.spec.ts', 'installed.spec.ts', 'leavin
 export class LongestFirst extends BaseSequencer {
   /** @override @param {import('vitest/node').TestSpecification[]} files */
   async sort(files) {
-    const place = (/** @type {import('vitest/node').TestSpecification} */ { moduleId }) =>
+    const rank = (/** @type {import('vitest/node').TestSpecification} */ { moduleId }) =>
       (LONGEST.indexOf(basename(moduleId)) + LONGEST.length + 1) % (LONGEST.length + 1)
-    return (await super.sort(files)).sort((a, b) => place(a) - place(b))
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
 }

@@ -1,8 +1,8 @@
 /** Helpers that query and control a tab's node through the public console API. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { consoleOf, openPage } from './page'
-import type { Gaze } from './page'
-import { patience, waitFor, withinMs } from './wait'
+import type { TabVisibility } from './page'
+import { scaleTimeout, waitFor, withinMs } from './wait'
 
 /**
  * The timeout from joining to having an identity. Four tabs may be loading the node's code on two
@@ -146,7 +146,7 @@ export async function waitForAgreement(read: readonly (() => Promise<NodeStatus>
  * @returns the first status that has an identity
  */
 export async function join(page: Page): Promise<NodeStatus> {
-  const limit = patience(JOIN_MS)
+  const limit = scaleTimeout(JOIN_MS)
   await withinMs(
     limit,
     page.evaluate(() => window.quorumble!.join())
@@ -163,8 +163,8 @@ export async function join(page: Page): Promise<NodeStatus> {
 }
 
 /** Opens a new tab and makes it a node. */
-export async function joinTab(context: BrowserContext, url: string, gaze?: Gaze): Promise<Page> {
-  const page = await openPage(context, url, gaze)
+export async function joinTab(context: BrowserContext, url: string, visibility?: TabVisibility): Promise<Page> {
+  const page = await openPage(context, url, visibility)
   await join(page)
   return page
 }

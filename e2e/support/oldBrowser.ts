@@ -7,7 +7,7 @@
  * A script that deletes the APIs added since then. It is a string because it runs in pages and
  * workers before their own code.
  */
-export const FORGET = `{
+export const REMOVE_NEWER_APIS = `{
   const iterator = Object.getPrototypeOf(Object.getPrototypeOf([][Symbol.iterator]()))
   const newer = [
     [Promise, 'withResolvers', 'try'],

@@ -2,7 +2,7 @@
  * Helpers that open tabs, switch them between visible and hidden, and record their console output.
  */
 import type { BrowserContext, Page } from 'playwright-core'
-import { patience } from './wait'
+import { scaleTimeout } from './wait'
 
 /** The maximum number of console lines retained per page. */
 const CONSOLE_LINES = 500
@@ -10,14 +10,14 @@ const CONSOLE_LINES = 500
 const APPEAR_MS = 60_000
 
 /** Whether a tab is in the foreground (`seen`) or in the background (`unseen`). */
-export type Gaze = 'seen' | 'unseen'
+export type TabVisibility = 'seen' | 'unseen'
 
 /**
  * Runs in an `unseen` tab before its own scripts and emulates a background tab: the document
  * reports that it is hidden, gets no animation frames and renders nothing. The code is a string so
  * that the test runner does not transform it.
  */
-const HIDING = `{
+const HIDE_TAB_SCRIPT = `{
   const frames = new Map()
   const ask = requestAnimationFrame.bind(window)
   const drop = cancelAnimationFrame.bind(window)
@@ -52,11 +52,11 @@ declare global {
  * @param visibility `unseen` opens a background tab, like most tabs in a class. Its node works as
  *   usual, but the tab uses much less CPU. See `showTab`.
  */
-export async function openPage(context: BrowserContext, url: string, gaze: Gaze = 'seen'): Promise<Page> {
+export async function openPage(context: BrowserContext, url: string, visibility: TabVisibility = 'seen'): Promise<Page> {
   const page = await context.newPage()
-  page.setDefaultTimeout(patience(APPEAR_MS))
+  page.setDefaultTimeout(scaleTimeout(APPEAR_MS))
   recordConsole(page)
-  if (gaze === 'unseen') await page.addInitScript({ content: HIDING })
+  if (visibility === 'unseen') await page.addInitScript({ content: HIDE_TAB_SCRIPT })
   await page.goto(url)
   return page
 }
@@ -64,9 +64,9 @@ export async function openPage(context: BrowserContext, url: string, gaze: Gaze 
 /**
  * Makes a tab that was opened as `unseen` visible, until `hideTab` is called or the tab reloads.
  */
-export const look = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(true))
+export const showTab = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(true))
 
-export const lookAway = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(false))
+export const hideTab = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(false))
 
 const consoleLines = new WeakMap<Page, string[]>()
 
@@ -92,9 +92,9 @@ export function recordConsole(page: Page): void {
 export const showScreen = (page: Page, hash: string): Promise<void> => page.evaluate(to => void (location.hash = to), hash)
 
 /** Appends the URL of every HTTP request to another origin to `foreignRequests`. */
-export function watchRequests(context: BrowserContext, origin: string, foreign: string[]): void {
+export function watchRequests(context: BrowserContext, origin: string, foreignRequests: string[]): void {
   context.on('request', request => {
     const url = new URL(request.url())
-    if (url.protocol.startsWith('http') && url.origin !== origin) foreign.push(request.url())
+    if (url.protocol.startsWith('http') && url.origin !== origin) foreignRequests.push(request.url())
   })
 }

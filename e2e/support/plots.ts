@@ -12,45 +12,45 @@ interface Plot {
   countsFrom: number | null
   wins: number
 }
-interface Wish {
+interface PlotCommand {
   kind: 'make'
   bytes: number
 }
 
 export const MIB = 1024 * 1024
 /** Long enough to create a plot of a few MiB on a slow machine. */
-const MAKING_MS = 60_000
+const CREATE_TIMEOUT_MS = 60_000
 
 interface Space {
   plots: Plot[]
   cardTimes: number | null
 }
 
-async function space(page: Page, wish: Wish | { kind: 'card' } | null): Promise<Space> {
+async function space(page: Page, command: PlotCommand | { kind: 'card' } | null): Promise<Space> {
   const found = await page.evaluate(
-    wanted => (window.quorumble as unknown as { space(wish: unknown): Promise<{ ok: boolean; message?: string; value?: Space }> }).space(wanted ?? undefined),
-    wish
+    request => (window.quorumble as unknown as { space(command: unknown): Promise<{ ok: boolean; message?: string; value?: Space }> }).space(request ?? undefined),
+    command
   )
   if (!found.ok) throw new Error(found.message)
   return found.value!
 }
 
 /** Returns the tab's plots, after running `command` if one is given. */
-export const plots = async (page: Page, wish: Wish | null = null): Promise<Plot[]> => (await space(page, wish)).plots
+export const plots = async (page: Page, command: PlotCommand | null = null): Promise<Plot[]> => (await space(page, command)).plots
 
 /**
  * Returns how many times faster the GPU searches plots than the CPU, or 0 if their results differ.
  */
-export const cardTimes = async (page: Page): Promise<number | null> => (await space(page, { kind: 'card' })).cardTimes
+export const gpuSpeedup = async (page: Page): Promise<number | null> => (await space(page, { kind: 'card' })).cardTimes
 
 /**
  * Waits until the tab has at least one plot and all of its plots satisfy `predicate`.
  * @returns the plots
  */
-export const plotsWhen = (page: Page, what: string, is: (plot: Plot) => boolean, patienceMs = MAKING_MS): Promise<Plot[]> =>
+export const waitForPlots = (page: Page, what: string, predicate: (plot: Plot) => boolean, timeoutMs = CREATE_TIMEOUT_MS): Promise<Plot[]> =>
   waitFor(
     `plots ${what}`,
     () => plots(page),
-    all => all.length > 0 && all.every(is),
-    patienceMs
+    all => all.length > 0 && all.every(predicate),
+    timeoutMs
   )

@@ -29,7 +29,7 @@ export class ProfileBrowser {
    *   every page appear focused and visible.
    * @returns the profile's default context, whose data is stored on disk
    */
-  async start(asItIs = false): Promise<BrowserContext> {
+  async start(noEmulation = false): Promise<BrowserContext> {
     const { executablePath, env } = await ordinaryChromium()
     const portFile = join(this.directory, 'DevToolsActivePort')
     await rm(portFile, { force: true })
@@ -42,7 +42,7 @@ export class ProfileBrowser {
       text => /^\d+$/.test(text),
       LAUNCH_TIMEOUT_MS
     )
-    this.#browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: asItIs })
+    this.#browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: noEmulation })
     return this.#browser.contexts()[0]!
   }
 
@@ -51,13 +51,13 @@ export class ProfileBrowser {
     const child = this.#child
     this.#child = null
     if (child?.pid === undefined) return
-    const gone = new Promise<void>(resolve => child.once('exit', () => resolve()))
+    const exited = new Promise<void>(resolve => child.once('exit', () => resolve()))
     try {
       process.kill(-child.pid, 'SIGKILL')
     } catch {
       // The browser has already exited.
     }
-    if (child.exitCode === null && child.signalCode === null) await gone
+    if (child.exitCode === null && child.signalCode === null) await exited
     await this.#browser?.close().catch(() => undefined)
     this.#browser = null
   }

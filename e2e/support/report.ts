@@ -16,14 +16,14 @@ const DUMP_TIMEOUT_MS = 5_000
 
 /** Returns the page's URL, node status, log and console output as one text. */
 async function describePage(page: Page): Promise<string> {
-  const ask = async (what: string, read: () => Promise<unknown>) => {
+  const dump = async (what: string, read: () => Promise<unknown>) => {
     const value = await withinMs(DUMP_TIMEOUT_MS, read()).catch(String)
     return `${what}: ${JSON.stringify(value, null, 2)}`
   }
   return [
     `page ${page.url()}`,
-    await ask('status', () => status(page)),
-    await ask('log', () => page.evaluate(() => window.quorumble?.log())),
+    await dump('status', () => status(page)),
+    await dump('log', () => page.evaluate(() => window.quorumble?.log())),
     'console:',
     ...consoleOf(page)
   ].join('\n')
@@ -50,7 +50,7 @@ export async function withReport<T>(
     for (const file of files()) await cp(file, join(folder, basename(file)), { recursive: true })
     const open = pages().filter(page => !page.isClosed())
     await Promise.all(open.map((page, index) => reportPage(page, join(folder, `page-${index + 1}`))))
-    if (error instanceof Error) error.message += `\nState of ${open.length} pages: ${folder}\nReplay: ${replay()}`
+    if (error instanceof Error) error.message += `\nState of ${open.length} pages: ${folder}\nReplay: ${replayCommand()}`
     throw error
   }
 }
@@ -59,7 +59,7 @@ export async function withReport<T>(
  * Returns the command that reruns this group of specs, which may share a room and depend on each
  * other.
  */
-function replay(): string {
+function replayCommand(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
   // The name is used as a regular expression in a shell command, so cut it at the first character
   // that is special in either.

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { programFile } from '../../scripts/lib/programs.mjs'
-import { intervalHere, waitFor } from './wait'
+import { scaleBlockInterval, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -17,7 +17,7 @@ const HEALTH_TIMEOUT_MS = 2_000
 /** How long the server gets after SIGTERM to close its sockets, flush its store and exit. */
 const STOP_TIMEOUT_MS = 10_000
 /** How much of the server's latest output is retained for failure reports. */
-const OUTPUT_KEPT = 200_000
+const MAX_OUTPUT_CHARS = 200_000
 
 export interface ServerOptions {
   /** The port of an earlier server to reuse. Defaults to a free port. */
@@ -95,7 +95,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'quorumble-e2e-')))
   const url = `http://127.0.0.1:${port}`
   const { by = 'server' } = options
-  const intervalMs = options.intervalMs === undefined ? null : intervalHere(options.intervalMs)
+  const intervalMs = options.intervalMs === undefined ? null : scaleBlockInterval(options.intervalMs)
   const child = spawn(process.execPath, [by === 'npm start' ? 'scripts/start.mjs' : await programFile(by), ...(options.args ?? [])], {
     cwd: root,
     env: {
@@ -123,9 +123,9 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       STOP_TIMEOUT_MS
     )
   }
-  const lastResort = () => signalGroup(child, 'SIGKILL')
-  process.once('exit', lastResort)
-  void exit.then(() => process.off('exit', lastResort))
+  const killOnExit = () => signalGroup(child, 'SIGKILL')
+  process.once('exit', killOnExit)
+  void exit.then(() => process.off('exit', killOnExit))
 
   const healthy = async () => (await fetch(`${url}/healthz`, { signal: AbortSignal.timeout(HEALTH_TIMEOUT_MS) })).status
   const up = waitFor(`a healthy server at ${url}`, healthy, status => status === 200, START_TIMEOUT_MS)
@@ -140,7 +140,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   }
   ended.catch(() => undefined)
   const stop = async () => {
-    if (child.exitCode === null && child.signalCode === null) await endOrKill(child, exit)
+    if (child.exitCode === null && child.signalCode === null) await terminateOrKill(child, exit)
     if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
   }
   const changeRules = (rules: string) => void child.send(rules)
@@ -150,7 +150,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
 function collectOutput(child: ChildProcess): () => string {
   let text = ''
   const add = (chunk: Buffer) => {
-    text = (text + chunk.toString('utf8')).slice(-OUTPUT_KEPT)
+    text = (text + chunk.toString('utf8')).slice(-MAX_OUTPUT_CHARS)
   }
   child.stdout?.on('data', add)
   child.stderr?.on('data', add)
@@ -166,7 +166,7 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-async function endOrKill(child: ChildProcess, exit: Promise<void>): Promise<void> {
+async function terminateOrKill(child: ChildProcess, exit: Promise<void>): Promise<void> {
   signalGroup(child, 'SIGTERM')
   const timer = setTimeout(() => signalGroup(child, 'SIGKILL'), STOP_TIMEOUT_MS)
   await exit

@@ -12,7 +12,7 @@ const PAGE = 'index.html'
  * The name under which the worker prelude is served. Each worker imports it first, so it runs
  * first.
  */
-const FIRST = 'runs-first.js'
+const PRELUDE_FILE = 'runs-first.js'
 /** The folder of the build's content-hashed files. */
 const ASSETS = 'assets/'
 
@@ -39,7 +39,7 @@ export interface StaticServer {
    */
   readonly missed: string[]
   /** Simulates deploying a new build: the page is the same, but its assets have different paths. */
-  renew(): void
+  deployNewBuild(): void
   stop(): Promise<void>
 }
 
@@ -49,11 +49,11 @@ export interface StaticServer {
  *   must work under any path.
  * @param workerPrelude a script that runs in each worker before the worker's own code
  */
-export async function startStaticServer(folder = '/', first = ''): Promise<StaticServer> {
+export async function startStaticServer(folder = '/', workerPrelude = ''): Promise<StaticServer> {
   const missed: string[] = []
   let assets = ASSETS
   const server = createServer((request, response) => {
-    void answer(request.url ?? '/', folder, assets, first).then(found => {
+    void resolveRequest(request.url ?? '/', folder, assets, workerPrelude).then(found => {
       if (!found) missed.push(request.url ?? '/')
       response.writeHead(found ? 200 : 404, { 'content-type': found?.type ?? 'text/plain', 'cache-control': 'no-store' })
       response.end(found?.body ?? 'not found')
@@ -68,10 +68,10 @@ export async function startStaticServer(folder = '/', first = ''): Promise<Stati
     server.closeAllConnections()
     await new Promise(resolve => server.close(resolve))
   }
-  const renew = () => {
+  const deployNewBuild = () => {
     assets = `newer-${assets}`
   }
-  return { url: `http://127.0.0.1:${port}${folder}`, port, missed, renew, stop }
+  return { url: `http://127.0.0.1:${port}${folder}`, port, missed, deployNewBuild, stop }
 }
 
 /**
@@ -79,20 +79,20 @@ export async function startStaticServer(folder = '/', first = ''): Promise<Stati
  * @param assets the current name of the assets folder. Assets refer to each other without the
  *   folder name, so only the page needs rewriting.
  */
-async function answer(url: string, folder: string, assets: string, first: string): Promise<{ type: string; body: Buffer } | null> {
+async function resolveRequest(url: string, folder: string, assets: string, workerPrelude: string): Promise<{ type: string; body: Buffer } | null> {
   try {
     const path = decodeURIComponent(new URL(url, 'http://host').pathname)
     if (!path.startsWith(folder)) return null
-    const asked = path.slice(folder.length) || PAGE
-    if (asked.endsWith(FIRST)) return { type: CONTENT_TYPES['.js']!, body: Buffer.from(first) }
-    const isAsset = asked.startsWith(assets)
-    if (assets !== ASSETS && !isAsset && asked.startsWith(ASSETS)) return null
-    const file = normalize(join(dist, isAsset ? ASSETS + asked.slice(assets.length) : asked))
+    const requested = path.slice(folder.length) || PAGE
+    if (requested.endsWith(PRELUDE_FILE)) return { type: CONTENT_TYPES['.js']!, body: Buffer.from(workerPrelude) }
+    const isAsset = requested.startsWith(assets)
+    if (assets !== ASSETS && !isAsset && requested.startsWith(ASSETS)) return null
+    const file = normalize(join(dist, isAsset ? ASSETS + requested.slice(assets.length) : requested))
     if (!file.startsWith(dist + sep)) return null
     const body = await readFile(file)
     return {
       type: CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
-      body: edited(asked, body, assets, first)
+      body: rewriteFile(requested, body, assets, workerPrelude)
     }
   } catch {
     // A missing file and a malformed path both result in 404.
@@ -100,7 +100,7 @@ async function answer(url: string, folder: string, assets: string, first: string
   }
 }
 
-function edited(name: string, body: Buffer, assets: string, first: string): Buffer {
+function rewriteFile(name: string, body: Buffer, assets: string, workerPrelude: string): Buffer {
   if (name === PAGE) return Buffer.from(body.toString().replaceAll(`./${ASSETS}`, `./${assets}`))
-  return first !== '' && name.includes('.worker-') ? Buffer.concat([Buffer.from(`import './${FIRST}';`), body]) : body
+  return workerPrelude !== '' && name.includes('.worker-') ? Buffer.concat([Buffer.from(`import './${PRELUDE_FILE}';`), body]) : body
 }

@@ -3,7 +3,7 @@
  * load.
  */
 import { availableParallelism, loadavg } from 'node:os'
-import { pace } from '../../scripts/lib/pace.mjs'
+import { machineSlowdown } from '../../scripts/lib/pace.mjs'
 
 /**
  * Bounds for the polling interval, which is a tenth of the time waited so far. Each poll takes CPU
@@ -15,7 +15,7 @@ const POLL_MS = { min: 40, max: 400 }
  * Scaled block intervals are rounded down to a multiple of `step`, and capped at `max` so that
  * specs still finish within their timeouts.
  */
-const INTERVAL_MS = { step: 500, most: 1500 }
+const INTERVAL_MS = { step: 500, max: 1500 }
 
 const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
@@ -23,20 +23,20 @@ const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, m
  * Returns the load average per core, and at least 1. Time limits assume an idle machine, and
  * everything is slower by this factor on a busy one.
  */
-export const crowd = (): number => Math.max(1, loadavg()[0]! / availableParallelism())
+export const loadFactor = (): number => Math.max(1, loadavg()[0]! / availableParallelism())
 
 /**
  * Scales a timeout to the current load.
  * @param ms a timeout that is sufficient on an idle two-core machine
  */
-export const patience = (ms: number): number => ms * crowd()
+export const scaleTimeout = (ms: number): number => ms * loadFactor()
 
 /**
  * Scales a block interval to the CPU's speed, because slower tabs need more time per block. The
  * load is ignored, since most of it comes from the tabs themselves.
  * @param ms the interval for an idle two-core machine
  */
-export const intervalHere = (ms: number): number => Math.max(ms, Math.min(INTERVAL_MS.most, Math.floor((ms * pace()) / INTERVAL_MS.step) * INTERVAL_MS.step))
+export const scaleBlockInterval = (ms: number): number => Math.max(ms, Math.min(INTERVAL_MS.max, Math.floor((ms * machineSlowdown()) / INTERVAL_MS.step) * INTERVAL_MS.step))
 
 /**
  * Polls `read` until it returns a value that satisfies `accept`. An error from `read` counts as
@@ -51,23 +51,23 @@ export async function waitFor<T>(
   read: () => Promise<T>,
   accept: (value: T) => boolean,
   timeoutMs: number,
-  longestPauseMs = POLL_MS.max
+  maxPollMs = POLL_MS.max
 ): Promise<T> {
   const started = performance.now()
   const waited = () => performance.now() - started
   let last = 'nothing'
-  let refusal: string
+  let lastError: string
   for (;;) {
     try {
-      const value = await withinMs(patience(timeoutMs) - waited(), read())
+      const value = await withinMs(scaleTimeout(timeoutMs) - waited(), read())
       if (accept(value)) return value
       last = JSON.stringify(value, null, 2)
-      refusal = ''
+      lastError = ''
     } catch (error) {
-      refusal = ` Last error: ${String(error)}.`
+      lastError = ` Last error: ${String(error)}.`
     }
-    if (waited() >= patience(timeoutMs)) throw new Error(`Timed out after ${(waited() / 1000).toFixed(0)} s waiting for: ${what}. Last value: ${last}.${refusal}`)
-    await pause(Math.min(longestPauseMs, Math.max(POLL_MS.min, waited() / 10)))
+    if (waited() >= scaleTimeout(timeoutMs)) throw new Error(`Timed out after ${(waited() / 1000).toFixed(0)} s waiting for: ${what}. Last value: ${last}.${lastError}`)
+    await pause(Math.min(maxPollMs, Math.max(POLL_MS.min, waited() / 10)))
   }
 }
 

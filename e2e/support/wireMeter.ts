@@ -24,21 +24,21 @@ export interface WireMeter {
 export async function startWireMeter(port: number): Promise<WireMeter> {
   let bytes = 0
   const open = new Set<Socket>()
-  const server = createServer(near => {
-    const far = connect(port, '127.0.0.1')
-    let isSocket = false
-    near.on('data', (chunk: Buffer) => {
+  const server = createServer(client => {
+    const upstream = connect(port, '127.0.0.1')
+    let isWebSocket = false
+    client.on('data', (chunk: Buffer) => {
       // A connection can carry several HTTP requests, but it stays a WebSocket once it is upgraded.
-      if (!isSocket) isSocket = /\r\nupgrade: websocket\r\n/i.test(chunk.toString('latin1'))
-      far.write(chunk)
+      if (!isWebSocket) isWebSocket = /\r\nupgrade: websocket\r\n/i.test(chunk.toString('latin1'))
+      upstream.write(chunk)
     })
-    far.on('data', (chunk: Buffer) => {
-      if (isSocket) bytes += chunk.length
-      near.write(chunk)
+    upstream.on('data', (chunk: Buffer) => {
+      if (isWebSocket) bytes += chunk.length
+      client.write(chunk)
     })
     for (const [one, other] of [
-      [near, far],
-      [far, near]
+      [client, upstream],
+      [upstream, client]
     ] as const) {
       open.add(one)
       one.setNoDelay(true)

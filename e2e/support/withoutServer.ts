@@ -4,7 +4,7 @@
  */
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll } from 'vitest'
-import { GRAPHICS_CARD, launchBrowser, sharedBrowser } from './chromium'
+import { SOFTWARE_GPU_FLAGS, launchBrowser, sharedBrowser } from './chromium'
 import { withReport } from './report'
 import { startStaticServer } from './staticServer'
 import type { StaticServer } from './staticServer'
@@ -18,7 +18,7 @@ interface Visit {
 
 interface VisitOptions extends BrowserContextOptions {
   /** Whether to run the spec in a dedicated browser with an emulated GPU. */
-  hasCard?: boolean
+  hasGpu?: boolean
 }
 
 /**
@@ -31,9 +31,9 @@ export function withoutServer(): (name: string, body: (visit: Visit) => Promise<
     host = await startStaticServer()
   })
   afterAll(() => host?.stop())
-  return async (name, body, { hasCard = false, ...options } = {}) => {
-    const own = hasCard ? await launchBrowser(GRAPHICS_CARD) : null
-    const context = await (own ?? (await sharedBrowser())).newContext(options)
+  return async (name, body, { hasGpu = false, ...options } = {}) => {
+    const dedicatedBrowser = hasGpu ? await launchBrowser(SOFTWARE_GPU_FLAGS) : null
+    const context = await (dedicatedBrowser ?? (await sharedBrowser())).newContext(options)
     const pages: Page[] = []
     try {
       await withReport(
@@ -44,7 +44,7 @@ export function withoutServer(): (name: string, body: (visit: Visit) => Promise<
       )
     } finally {
       await context.close()
-      await own?.close()
+      await dedicatedBrowser?.close()
     }
   }
 }

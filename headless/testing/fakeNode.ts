@@ -1,7 +1,7 @@
 /** A fake node with fixed data, for testing the server without running consensus. */
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { BlockDetail, Candidate, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
-import type { HeadlessNode } from '../node'
+import type { ServerNode } from '../node'
 
 const hex = (digit: string): string => digit.repeat(64)
 
@@ -174,7 +174,7 @@ export const fakeCheck: BlockCheck = {
 
 export const fakeBlock = { hash: hex('d'), height: 10 } as BlockDetail
 
-export class FakeNode implements HeadlessNode {
+export class FakeNode implements ServerNode {
   networkId = hex('a')
   genesisBytes = Uint8Array.of(1, 2, 255)
   lastTickAt = 0
@@ -187,7 +187,7 @@ export class FakeNode implements HeadlessNode {
   status = (): Status => fakeStatus
   mining = (): MiningStatus => this.miningNow
   slices = (): NodeSlices => this.slicesNow
-  space: HeadlessNode['space'] = async () => ({
+  space: ServerNode['space'] = async () => ({
     ok: true,
     value: {
       place: 'disk',
@@ -210,20 +210,20 @@ export class FakeNode implements HeadlessNode {
       late: 1
     }
   })
-  block: HeadlessNode['block'] = async id => {
+  block: ServerNode['block'] = async id => {
     this.asked.push(id)
     return id === 10 || id === hex('d') ? { ok: true, value: fakeBlock } : { ok: false, code: 'unknown-block', message: 'No such block here.' }
   }
-  prove: HeadlessNode['prove'] = async subject =>
+  prove: ServerNode['prove'] = async subject =>
     subject === 'head'
       ? { ok: true, value: '{"format":"quorumble-proof"}\n' }
       : { ok: false, code: subject === 'nonsense' ? 'bad-subject' : 'unknown-agent', message: 'There is no such proof here.' }
-  witness: HeadlessNode['witness'] = async id =>
+  witness: ServerNode['witness'] = async id =>
     id === 10
       ? { ok: true, value: { check: fakeCheck, bytes: Uint8Array.of(7, 255) } }
       : { ok: false, code: 'state-gone', message: 'No state before this block.' }
-  list: HeadlessNode['list'] = async (name, after) => ({ ok: true, value: { items: [{ name, after }], total: 2, next: after === null ? 'b' : null } })
-  handIn: HeadlessNode['handIn'] = async bytes =>
+  list: ServerNode['list'] = async (name, after) => ({ ok: true, value: { items: [{ name, after }], total: 2, next: after === null ? 'b' : null } })
+  handIn: ServerNode['handIn'] = async bytes =>
     bytes.length === 3 ? { ok: true, value: { id: hex('e') } } : { ok: false, code: 'insufficient-balance', message: 'The balance is too small.' }
   stop = async (): Promise<void> => {
     this.stopped++

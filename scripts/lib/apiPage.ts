@@ -13,7 +13,7 @@ import { openNode } from '../../headless/openNode'
 import { readOptions } from '../../headless/options'
 import { startServer } from '../../headless/server'
 
-export interface Answer {
+export interface ApiExample {
   endpoint: Endpoint
   status: number
   /** The request as a shell command. */
@@ -24,8 +24,8 @@ export interface Answer {
 
 const PAGE_URL = 'http://127.0.0.1:8080'
 /** Strings longer than this are truncated in the examples. */
-const SHOWN = 90
-const SHORT_HEX = 8
+const MAX_TEXT_LENGTH = 90
+const SHORT_HEX_LENGTH = 8
 const PAGE_WIDTH = 120
 
 /**
@@ -33,7 +33,7 @@ const PAGE_WIDTH = 120
  * publishes a meme and offers an alliance, and a new key submits a transaction that was signed
  * offline.
  */
-export async function askAll(): Promise<Answer[]> {
+export async function collectApiExamples(): Promise<ApiExample[]> {
   const root = await mkdtemp(join(tmpdir(), 'quorumble-api-'))
   const options = { ...readOptions(['--data', root, '--block-interval', '500'], {})!, port: 0 }
   const server = await startServer(options, openNode, join(root, 'no page'))
@@ -42,7 +42,7 @@ export async function askAll(): Promise<Answer[]> {
   try {
     const { room, networkId } = await peer.until(({ seat }) => seat.registeredAt !== null)
     const agent = room.authority!.publicKey
-    const wishes = [
+    const submissions = [
       peer.submit({
         kind: 'meme',
         draft: { content: { format: 'text', text: 'One room, one chain.' }, caption: '', tags: ['calm'], references: [], targets: [] },
@@ -56,26 +56,26 @@ export async function askAll(): Promise<Answer[]> {
         terms: { durationBlocks: 100, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
       })
     ]
-    for (const wish of await Promise.all(wishes)) if (!wish.ok) throw new Error(wish.message)
+    for (const result of await Promise.all(submissions)) if (!result.ok) throw new Error(result.message)
     await peer.until(({ mempool, finalHeight }) => mempool === 0 && finalHeight > 6)
-    const ask = async (endpoint: Endpoint): Promise<Answer> => {
-      const posts = endpoint.method === 'POST'
-      const response = await fetch(url + endpoint.example, posts ? { method: 'POST', body: await registration(networkId) } : {})
+    const request = async (endpoint: Endpoint): Promise<ApiExample> => {
+      const isPost = endpoint.method === 'POST'
+      const response = await fetch(url + endpoint.example, isPost ? { method: 'POST', body: await signRegistration(networkId) } : {})
       const text = await response.text()
       const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
-      const command = `${posts ? `node sign.mjs ${PAGE_URL} | curl --data @- ` : 'curl '}${PAGE_URL}${endpoint.example}`
+      const command = `${isPost ? `node sign.mjs ${PAGE_URL} | curl --data @- ` : 'curl '}${PAGE_URL}${endpoint.example}`
       return { endpoint, status: response.status, command, body: isJson ? JSON.parse(text) : text }
     }
-    const ofWaiting = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) => b.method.localeCompare(a.method))
-    let answers: Answer[]
+    const mempoolEndpoints = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) => b.method.localeCompare(a.method))
+    let examples: ApiExample[]
     // A block may include the submitted transaction before it is listed. In that case, submit
     // another.
     do {
-      answers = []
-      for (const endpoint of ofWaiting) answers.push(await ask(endpoint))
-    } while ((answers.at(-1)!.body as { total: number }).total === 0)
-    for (const endpoint of ENDPOINTS) if (!ofWaiting.includes(endpoint)) answers.push(await ask(endpoint))
-    return answers.sort((a, b) => ENDPOINTS.indexOf(a.endpoint) - ENDPOINTS.indexOf(b.endpoint))
+      examples = []
+      for (const endpoint of mempoolEndpoints) examples.push(await request(endpoint))
+    } while ((examples.at(-1)!.body as { total: number }).total === 0)
+    for (const endpoint of ENDPOINTS) if (!mempoolEndpoints.includes(endpoint)) examples.push(await request(endpoint))
+    return examples.sort((a, b) => ENDPOINTS.indexOf(a.endpoint) - ENDPOINTS.indexOf(b.endpoint))
   } finally {
     await peer.stop()
     await server.stop()
@@ -84,7 +84,7 @@ export async function askAll(): Promise<Answer[]> {
 }
 
 /** Signs a registration with a new key on every call. */
-async function registration(networkId: string): Promise<string> {
+async function signRegistration(networkId: string): Promise<string> {
   const key = await newKey({ name: 'Ada', networkId })
   const signed = key.ok ? await signTransaction({ key: key.value, networkId, nonce: 0, intent: { kind: 'register', name: 'Ada' } }) : key
   if (!signed.ok) throw new Error(signed.message)
@@ -95,30 +95,30 @@ async function registration(networkId: string): Promise<string> {
  * Shortens a response for display. Long hex strings and text are truncated, and each list is
  * reduced to its first item.
  */
-function shown(value: unknown): unknown {
+function abbreviate(value: unknown): unknown {
   if (typeof value === 'string') {
-    if (/^[0-9a-f]{24,}$/.test(value)) return `${value.slice(0, SHORT_HEX)}…`
-    return value.length > SHOWN ? `${value.slice(0, SHOWN)}…` : value
+    if (/^[0-9a-f]{24,}$/.test(value)) return `${value.slice(0, SHORT_HEX_LENGTH)}…`
+    return value.length > MAX_TEXT_LENGTH ? `${value.slice(0, MAX_TEXT_LENGTH)}…` : value
   }
-  if (Array.isArray(value)) return value.slice(0, 1).map(each => (Array.isArray(each) ? each.map(shown) : shown(each)))
+  if (Array.isArray(value)) return value.slice(0, 1).map(each => (Array.isArray(each) ? each.map(abbreviate) : abbreviate(each)))
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, shown(part)]))
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, abbreviate(part)]))
 }
 
-const example = async ({ body }: Answer): Promise<string> =>
+const renderResponse = async ({ body }: ApiExample): Promise<string> =>
   typeof body === 'string'
     ? `\`\`\`text\n${body
         .split('\n')
         .filter(line => /^quorumble_(final_)?height /.test(line))
         .join('\n')}\n…\n\`\`\``
-    : `\`\`\`json\n${(await format(JSON.stringify(shown(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
+    : `\`\`\`json\n${(await format(JSON.stringify(abbreviate(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
 
 /** Renders the heading and description that precede an endpoint's example. */
-export const headOf = ({ method, path, what }: Endpoint): string => `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${what}\n`
+export const renderEndpointIntro = ({ method, path, description }: Endpoint): string => `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${description}\n`
 
-export async function pageOf(answers: readonly Answer[]): Promise<string> {
+export async function renderApiPage(examples: readonly ApiExample[]): Promise<string> {
   const sections: string[] = []
-  for (const answer of answers) sections.push(`${headOf(answer.endpoint)}\n\`\`\`sh\n${answer.command}\n\`\`\`\n\n${await example(answer)}\n`)
+  for (const apiExample of examples) sections.push(`${renderEndpointIntro(apiExample.endpoint)}\n\`\`\`sh\n${apiExample.command}\n\`\`\`\n\n${await renderResponse(apiExample)}\n`)
   return `# HTTP API
 
 The server provides this API on the same port as the web page (see [SERVER](SERVER.md)). Every endpoint under \`/api\` returns JSON and accepts requests from any origin, because it exposes only data that is already public in the room.

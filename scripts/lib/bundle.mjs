@@ -30,11 +30,11 @@ const matches = (code, pattern) => [...code.matchAll(pattern)].map(match => matc
  * @param {{wasm: boolean}} options whether to include the WebAssembly files that they refer to
  * @returns {string[]} unique paths relative to `dist`
  */
-export function closure(dist, entries, { wasm }) {
+export function importClosure(dist, entries, { wasm }) {
   /** @type {Set<string>} */
   const seen = new Set()
-  const open = [...entries]
-  for (let file = open.pop(); file !== undefined; file = open.pop()) {
+  const pending = [...entries]
+  for (let file = pending.pop(); file !== undefined; file = pending.pop()) {
     if (seen.has(file)) continue
     seen.add(file)
     if (!file.endsWith('.js')) continue
@@ -43,7 +43,7 @@ export function closure(dist, entries, { wasm }) {
     if (wasm) next.push(...matches(code, ASSET_URL).filter(name => name.endsWith('.wasm')))
     for (const name of next) {
       const path = locate(dist, file, name)
-      if (path) open.push(path)
+      if (path) pending.push(path)
     }
   }
   return [...seen].sort()
@@ -56,8 +56,8 @@ export function closure(dist, entries, { wasm }) {
  * @returns {string | null} the path relative to `dist`, or null if the build has no such file
  */
 function locate(dist, from, name) {
-  const beside = relative(dist, join(dist, dirname(from), name))
-  if (existsSync(join(dist, beside))) return beside
+  const sibling = relative(dist, join(dist, dirname(from), name))
+  if (existsSync(join(dist, sibling))) return sibling
   return existsSync(join(dist, name)) ? relative(dist, join(dist, name)) : null
 }
 
@@ -75,24 +75,24 @@ export function readBundle(dist) {
   const manifest = /** @type {Manifest} */ (listing)
   const entry = Object.values(manifest).find(chunk => chunk.isEntry && chunk.file.endsWith('.js'))
   if (!entry) throw new Error(`${dist} has no page entry: run "npm run build".`)
-  const firstScreen = closure(dist, [entry.file], { wasm: false })
+  const firstScreen = importClosure(dist, [entry.file], { wasm: false })
   const lazyChunks = [...reachable(manifest, entry)].filter(chunk => chunk !== entry && !firstScreen.includes(chunk.file))
   const isScreen = (/** @type {Chunk} */ chunk) => chunk.src?.endsWith('.svelte') === true
   const isDynamic = dynamicSources(manifest)
   const screens = lazyChunks
     .filter(chunk => isScreen(chunk))
-    .map(chunk => ({ name: chunk.src ?? chunk.file, files: closure(dist, [chunk.file], { wasm: false }).filter(file => !firstScreen.includes(file)) }))
+    .map(chunk => ({ name: chunk.src ?? chunk.file, files: importClosure(dist, [chunk.file], { wasm: false }).filter(file => !firstScreen.includes(file)) }))
   // Lazy chunks that are not screens hold the code that connects the page to its worker and its
   // peers.
-  const plumbing = lazyChunks.filter(chunk => !isScreen(chunk) && isDynamic.has(chunk)).map(chunk => chunk.file)
-  const page = closure(dist, [entry.file, ...plumbing], { wasm: false })
-  const worker = workerIn(dist, [...firstScreen, ...lazyChunks.map(chunk => chunk.file)], 'node')
-  const node = closure(dist, [worker], { wasm: true })
+  const supportChunks = lazyChunks.filter(chunk => !isScreen(chunk) && isDynamic.has(chunk)).map(chunk => chunk.file)
+  const page = importClosure(dist, [entry.file, ...supportChunks], { wasm: false })
+  const worker = findWorker(dist, [...firstScreen, ...lazyChunks.map(chunk => chunk.file)], 'node')
+  const node = importClosure(dist, [worker], { wasm: true })
   return {
     firstScreen,
     firstPeer: [...new Set([...page, ...node])],
     screens,
-    sandbox: closure(dist, [workerIn(dist, node, 'agent')], { wasm: true })
+    sandbox: importClosure(dist, [findWorker(dist, node, 'agent')], { wasm: true })
   }
 }
 
@@ -119,7 +119,7 @@ const dynamicSources = manifest => new Set(Object.values(manifest).flatMap(chunk
  * @returns {string}
  * @throws Error if none of the files starts it
  */
-function workerIn(dist, files, name) {
+function findWorker(dist, files, name) {
   const pattern = new RegExp(`(^|/)${name}\\.worker[^/]*\\.js$`)
   for (const file of files.filter(path => path.endsWith('.js'))) {
     const url = matches(readFileSync(join(dist, file), 'utf8'), ASSET_URL).find(address => pattern.test(address))

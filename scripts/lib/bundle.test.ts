@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { closure, readBundle } from './bundle.mjs'
+import { importClosure, readBundle } from './bundle.mjs'
 
 let dist = ''
 const write = (path: string, text: string) => {
@@ -63,5 +63,5 @@ it('throws if the build has no node worker', () => {
 it('terminates on an import cycle', () => {
   write('assets/core.js', 'import"./rows.js"')
   write('assets/rows.js', 'import"./core.js"')
-  expect(closure(dist, ['assets/core.js'], { wasm: false })).toEqual(['assets/core.js', 'assets/rows.js'])
+  expect(importClosure(dist, ['assets/core.js'], { wasm: false })).toEqual(['assets/core.js', 'assets/rows.js'])
 })

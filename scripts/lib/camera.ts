@@ -5,7 +5,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { overview } from './overview'
+import { renderOverview } from './overview'
 
 const THEMES = ['dark', 'light'] as const
 const SIZES = [
@@ -16,7 +16,7 @@ const SIZES = [
 export class Camera {
   /** The file names of the screenshots, in capture order. */
   readonly taken: string[] = []
-  readonly #cut: string[] = []
+  readonly #overflowWarnings: string[] = []
 
   /** @param only the names of the states to capture, or null for all */
   constructor(
@@ -49,7 +49,7 @@ export class Camera {
         await page.screenshot({ path: join(this.folder, file), animations: 'disabled' })
         this.taken.push(file)
       }
-      if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) this.#cut.push(`${name} is wider than ${width} px`)
+      if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) this.#overflowWarnings.push(`${name} is wider than ${width} px`)
     }
     await page.setViewportSize(SIZES[0])
     console.log(name)
@@ -60,8 +60,8 @@ export class Camera {
    * @param drawings paths of design drawings to show for comparison
    */
   async finish(drawings: readonly string[]): Promise<void> {
-    await writeFile(join(this.folder, 'index.html'), overview(this.taken, drawings))
+    await writeFile(join(this.folder, 'index.html'), renderOverview(this.taken, drawings))
     console.log(`${this.taken.length} screenshots: ${join(this.folder, 'index.html')}`)
-    for (const line of this.#cut) console.log(line)
+    for (const line of this.#overflowWarnings) console.log(line)
   }
 }

@@ -2,8 +2,8 @@
 /** Defines and runs the static checks. */
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { patience } from './pace.mjs'
-import { root, runCommand, tool } from './stages.mjs'
+import { scaledTimeout } from './pace.mjs'
+import { root, runCommand, toolCommand } from './stages.mjs'
 
 /** The slowest tool normally needs a tenth of this time. */
 const TOOL_TIMEOUT_MS = 300_000
@@ -19,22 +19,22 @@ const CHECKS = {
   // ESLint and Prettier handle the Svelte files. The much faster oxlint and oxfmt handle everything
   // else.
   lint: () => [
-    [...tool('oxlint'), '-c', 'oxlint.config.js', '--type-aware', '--deny-warnings'],
-    [...tool('eslint'), '.', '--max-warnings', '0']
+    [...toolCommand('oxlint'), '-c', 'oxlint.config.js', '--type-aware', '--deny-warnings'],
+    [...toolCommand('eslint'), '.', '--max-warnings', '0']
   ],
   components: () => {
     // svelte-check caches compiled components in this folder, and would keep checking deleted ones.
     rmSync(join(root, '.svelte-check'), { recursive: true, force: true })
-    return [[...tool('svelte-check'), '--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human', '--tsgo']]
+    return [[...toolCommand('svelte-check'), '--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human', '--tsgo']]
   },
   format: () => [
-    [...tool('oxfmt'), '--check', '.'],
-    [...tool('prettier'), '--check', '**/*.svelte', '--log-level', 'warn']
+    [...toolCommand('oxfmt'), '--check', '.'],
+    [...toolCommand('prettier'), '--check', '**/*.svelte', '--log-level', 'warn']
   ],
-  imports: () => [[...tool('dependency-cruiser', 'depcruise'), ...FOLDERS.filter(folder => existsSync(join(root, folder)))]],
-  types: () => [[...tool('@typescript/native', 'tsc'), '-b']],
-  unused: () => [tool('knip')],
-  size: () => [tool('size-limit')]
+  imports: () => [[...toolCommand('dependency-cruiser', 'depcruise'), ...FOLDERS.filter(folder => existsSync(join(root, folder)))]],
+  types: () => [[...toolCommand('@typescript/native', 'tsc'), '-b']],
+  unused: () => [toolCommand('knip')],
+  size: () => [toolCommand('size-limit')]
 }
 
 export const CHECK_NAMES = Object.keys(CHECKS)
@@ -47,7 +47,7 @@ export const CHECK_NAMES = Object.keys(CHECKS)
 export async function runCheck(name) {
   const sum = { ok: true, seconds: 0, timedOut: false, output: '' }
   for (const command of CHECKS[name]?.() ?? []) {
-    const { ok, seconds, timedOut, output } = await runCommand(command, { timeoutMs: patience(TOOL_TIMEOUT_MS) })
+    const { ok, seconds, timedOut, output } = await runCommand(command, { timeoutMs: scaledTimeout(TOOL_TIMEOUT_MS) })
     sum.seconds += seconds
     sum.output += output
     if (!ok) return { ...sum, ok, timedOut }

@@ -23,7 +23,7 @@ const isExecutable = path => {
 }
 
 /** @param {string} name a command @returns {string | null} its path */
-const onPath = name =>
+const findOnPath = name =>
   (process.env.PATH ?? '')
     .split(delimiter)
     .map(folder => join(folder, name))
@@ -36,18 +36,18 @@ const onPath = name =>
  *   browser from the one requested
  */
 export async function findChromium() {
-  const wanted = process.env.CHROMIUM_PATH
-  if (wanted) {
-    if (!isExecutable(wanted)) throw new Error(`CHROMIUM_PATH is "${wanted}", which is not an executable. Correct the variable or unset it.`)
-    return wanted
+  const configured = process.env.CHROMIUM_PATH
+  if (configured) {
+    if (!isExecutable(configured)) throw new Error(`CHROMIUM_PATH is "${configured}", which is not an executable. Correct the variable or unset it.`)
+    return configured
   }
   for (const name of SYSTEM_NAMES) {
-    const path = onPath(name)
+    const path = findOnPath(name)
     if (path) return path
   }
   const { chromium } = await import('playwright-core')
-  const own = chromium.executablePath()
-  return own && existsSync(own) ? own : null
+  const playwrightPath = chromium.executablePath()
+  return playwrightPath && existsSync(playwrightPath) ? playwrightPath : null
 }
 
 /**
@@ -84,11 +84,11 @@ function run(command, args) {
  */
 function rootPrefix() {
   if (process.getuid?.() === 0) return []
-  return onPath('sudo') && spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
+  return findOnPath('sudo') && spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
 }
 
 /** Matches only Debian itself, because Ubuntu's chromium package is just a stub for a snap. */
-const isDebian = () => existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8')) && onPath('apt-get') !== null
+const isDebian = () => existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8')) && findOnPath('apt-get') !== null
 
 /** @param {string[]} prefix */
 function installFromDebian(prefix) {

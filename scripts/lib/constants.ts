@@ -54,8 +54,8 @@ export class ConstantReader {
       comment = commentAbove(source, statement) ?? (followsDirectly(source, statement) ? comment : '')
       for (const { name, initializer } of statement.declarationList.declarations) {
         if (!ts.isIdentifier(name) || !UPPER_CASE.test(name.text) || initializer === undefined) continue
-        for (const [suffix, value, own] of this.#numbersIn(initializer, file, source))
-          found.push({ name: name.text + suffix, value, file, comment: own ?? comment })
+        for (const [suffix, value, memberComment] of this.#numbersIn(initializer, file, source))
+          found.push({ name: name.text + suffix, value, file, comment: memberComment ?? comment })
       }
     }
     return found
@@ -82,19 +82,19 @@ export class ConstantReader {
     const plain = unwrap(expression)
     if (ts.isNumericLiteral(plain)) return Number(plain.text)
     if (ts.isPrefixUnaryExpression(plain) && plain.operator === ts.SyntaxKind.MinusToken) return negative(this.#evaluate(plain.operand, file))
-    if (ts.isIdentifier(plain)) return this.#lookUp(plain.text, file)
+    if (ts.isIdentifier(plain)) return this.#resolve(plain.text, file)
     if (!ts.isBinaryExpression(plain)) return null
     const left = this.#evaluate(plain.left, file)
     const right = this.#evaluate(plain.right, file)
     return left === null || right === null ? null : combine(plain.operatorToken.kind, left, right)
   }
 
-  #lookUp(name: string, file: string): number | null {
+  #resolve(name: string, file: string): number | null {
     const { declarations, imports } = this.#scope(file)
     const expression = declarations.get(name)
     if (expression !== undefined) return this.#evaluate(expression, file)
     const from = imports.get(name)
-    return from === undefined ? null : this.#lookUp(from.name, from.file)
+    return from === undefined ? null : this.#resolve(from.name, from.file)
   }
 
   #scope(file: string): Scope {
@@ -107,12 +107,12 @@ export class ConstantReader {
         for (const { name, initializer } of statement.declarationList.declarations)
           if (ts.isIdentifier(name) && initializer) scope.declarations.set(name.text, initializer)
       }
-      if (ts.isImportDeclaration(statement)) this.#noteImport(statement, file, scope)
+      if (ts.isImportDeclaration(statement)) this.#recordImport(statement, file, scope)
     }
     return scope
   }
 
-  #noteImport(statement: ts.ImportDeclaration, file: string, scope: Scope): void {
+  #recordImport(statement: ts.ImportDeclaration, file: string, scope: Scope): void {
     const from = (statement.moduleSpecifier as ts.StringLiteral).text
     const target = normalize(join(dirname(file), `${from}.ts`))
     const names = statement.importClause?.namedBindings
@@ -122,12 +122,12 @@ export class ConstantReader {
 
   #parse(file: string): ts.SourceFile {
     const text = this.#read(file)
-    return ts.createSourceFile(file, file.endsWith('.svelte') ? scriptOf(text) : text, ts.ScriptTarget.Latest, true)
+    return ts.createSourceFile(file, file.endsWith('.svelte') ? firstScriptOf(text) : text, ts.ScriptTarget.Latest, true)
   }
 }
 
 /** Returns the first script block of a Svelte component. Line numbers are not preserved. */
-function scriptOf(component: string): string {
+function firstScriptOf(component: string): string {
   return /<script[^>]*>([\s\S]*?)<\/script>/.exec(component)?.[1] ?? ''
 }
 

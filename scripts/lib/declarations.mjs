@@ -20,12 +20,12 @@ export function writeDeclarations(entry, folder, target) {
     const source = readFileSync(file, 'utf8')
     const { outputText } = ts.transpileDeclaration(source, { fileName: file, compilerOptions: { target: ts.ScriptTarget.ES2023, stripInternal: true } })
     for (const [, , , path] of outputText.matchAll(IMPORT)) {
-      const named = `${join(dirname(file), path ?? '')}.ts`
-      if (!files.includes(named)) files.push(named)
+      const imported = `${join(dirname(file), path ?? '')}.ts`
+      if (!files.includes(imported)) files.push(imported)
     }
-    const written = join(target, relative(folder, file)).replace(/\.ts$/, '.d.ts')
-    mkdirSync(dirname(written), { recursive: true })
+    const outputPath = join(target, relative(folder, file)).replace(/\.ts$/, '.d.ts')
+    mkdirSync(dirname(outputPath), { recursive: true })
     // Node's module resolution requires file extensions in import paths.
-    writeFileSync(written, outputText.replace(IMPORT, '$1$2$3.js$2'))
+    writeFileSync(outputPath, outputText.replace(IMPORT, '$1$2$3.js$2'))
   }
 }

@@ -11,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), 'quorumble-types-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Type-checks a script with Node's module resolution and returns the error messages. */
-function complaints(script: string): string[] {
+function typeErrors(script: string): string[] {
   const file = join(folder, 'script.mts')
   writeFileSync(file, script)
   const options = { strict: true, noEmit: true, skipLibCheck: true, module: ts.ModuleKind.NodeNext, target: ts.ScriptTarget.ES2023, types: [] }
@@ -20,10 +20,10 @@ function complaints(script: string): string[] {
 
 it('generates declarations that type-check a script’s use of the node status and transactions', () => {
   writeDeclarations(join(root, 'headless/library.ts'), root, folder)
-  const using = (line: string) => `import { startNode } from './headless/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
+  const scriptWith = (line: string) => `import { startNode } from './headless/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
   expect(
-    complaints(using('const height: number = node.status().room.terms.epochLength\nawait node.submit({ kind: "transfer", to: "ab", amount: String(height) })'))
+    typeErrors(scriptWith('const height: number = node.status().room.terms.epochLength\nawait node.submit({ kind: "transfer", to: "ab", amount: String(height) })'))
   ).toEqual([])
-  expect(complaints(using('const height: string = node.status().height'))).toEqual([expect.stringContaining("'number' is not assignable to type 'string'")])
-  expect(complaints(using('await node.submit({ kind: "transfers", to: "ab" })'))).toEqual([expect.stringContaining('transfers')])
+  expect(typeErrors(scriptWith('const height: string = node.status().height'))).toEqual([expect.stringContaining("'number' is not assignable to type 'string'")])
+  expect(typeErrors(scriptWith('await node.submit({ kind: "transfers", to: "ab" })'))).toEqual([expect.stringContaining('transfers')])
 })

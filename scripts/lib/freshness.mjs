@@ -4,7 +4,7 @@ import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** Tests, Markdown and hidden files do not affect a build. */
-const IRRELEVANT = /(^\.|\.(test|spec)\.ts$|\.md$)/
+const IGNORED_FILES = /(^\.|\.(test|spec)\.ts$|\.md$)/
 
 /**
  * @param {string} target the file that the build writes
@@ -13,19 +13,19 @@ const IRRELEVANT = /(^\.|\.(test|spec)\.ts$|\.md$)/
  */
 export function isStale(target, sources) {
   const built = statSync(target, { throwIfNoEntry: false })?.mtimeMs
-  return built === undefined || sources.some(source => newest(source) > built)
+  return built === undefined || sources.some(source => latestChangeMs(source) > built)
 }
 
 /**
  * @param {string} path
  * @returns {number} the latest modification time of the file, or of the folder and its contents
  */
-function newest(path) {
+function latestChangeMs(path) {
   const found = statSync(path, { throwIfNoEntry: false })
   if (!found) return 0
   if (!found.isDirectory()) return found.mtimeMs
-  const names = readdirSync(path).filter(name => !IRRELEVANT.test(name))
+  const names = readdirSync(path).filter(name => !IGNORED_FILES.test(name))
   // The folder's own modification time is the only sign that a file was deleted. It also changes
   // when an editor or a test adds a file, which only causes an extra rebuild.
-  return names.reduce((latest, name) => Math.max(latest, newest(join(path, name))), found.mtimeMs)
+  return names.reduce((latest, name) => Math.max(latest, latestChangeMs(join(path, name))), found.mtimeMs)
 }

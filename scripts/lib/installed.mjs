@@ -10,8 +10,8 @@ import { join } from 'node:path'
 import { writeDeclarations } from './declarations.mjs'
 import { isStale } from './freshness.mjs'
 import { bundleForNode } from './nodeBundle.mjs'
-import { notices } from './notices.mjs'
-import { ensurePage } from './page.mjs'
+import { licenceNoticePlugins } from './notices.mjs'
+import { ensurePageBuilt } from './page.mjs'
 import { root } from './stages.mjs'
 
 /** The programs locate each other by file name, so each entry has a fixed name. */
@@ -24,14 +24,14 @@ const ENTRIES = {
 }
 
 /** The script interpreter loads its WebAssembly from a file in the same folder. */
-const INTERPRETER = 'emscripten-module.wasm'
+const INTERPRETER_WASM = 'emscripten-module.wasm'
 
-const BRING_INTERPRETER = {
+const emitInterpreterPlugin = {
   name: 'bring-interpreter',
   /** @this {import('vite').Rolldown.PluginContext} */
   generateBundle() {
     const source = readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm'))
-    this.emitFile({ type: 'asset', fileName: INTERPRETER, source })
+    this.emitFile({ type: 'asset', fileName: INTERPRETER_WASM, source })
   }
 }
 
@@ -42,7 +42,7 @@ const folder = join(root, 'program')
  * Rewrites the npm commands in messages, which apply to a checkout, to the installed `quorumble`
  * command.
  */
-const OWN_COMMANDS = {
+const installedCommandsPlugin = {
   name: 'own-commands',
   /** @param {string} code @param {string} id */
   transform: (code, id) =>
@@ -55,13 +55,13 @@ async function buildPackage() {
   // The output folder is flat, because the programs locate the page and each other by relative
   // path.
   const chunks = '[name]-[hash].mjs'
-  await bundleForNode(folder, ENTRIES, { plugins: [OWN_COMMANDS, BRING_INTERPRETER, notices().write], external: ['classic-level'], chunks })
+  await bundleForNode(folder, ENTRIES, { plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write], external: ['classic-level'], chunks })
   writeDeclarations(join(root, ENTRIES.library), root, join(folder, 'types'))
 }
 
 /** Builds the page and the programs if they are older than their sources. */
-export async function ensurePackage() {
-  ensurePage('npm pack')
+export async function ensurePackageBuilt() {
+  ensurePageBuilt('npm pack')
   const sources = SOURCES.map(name => join(root, name))
   if (isStale(join(folder, 'quorumble.mjs'), sources)) await buildPackage()
 }

@@ -7,19 +7,19 @@
  */
 
 /** How often to check the parent process id. */
-const LOOK_EVERY_MS = 500
+const POLL_INTERVAL_MS = 500
 
 /**
  * @param {() => void} callback called once when npm has exited, and never if npm did not start this
  *   process
  */
-export function whenLeftByNpm(end) {
+export function onNpmExit(callback) {
   if (process.env.npm_lifecycle_event === undefined) return
   const parent = process.ppid
-  const looking = setInterval(() => {
+  const timer = setInterval(() => {
     if (process.ppid === parent) return
-    clearInterval(looking)
-    end()
-  }, LOOK_EVERY_MS)
-  looking.unref()
+    clearInterval(timer)
+    callback()
+  }, POLL_INTERVAL_MS)
+  timer.unref()
 }

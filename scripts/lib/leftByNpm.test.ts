@@ -12,16 +12,16 @@ it.skipIf(process.platform === 'win32')('calls back when the shell that npm star
   const env = { ...process.env, PROGRAM, npm_lifecycle_event: 'start' }
   // The second command stops the shell from replacing itself with the first through exec.
   const shell = spawn('sh', ['-c', `"${process.execPath}" --input-type=module -e "$PROGRAM"; true`], { env, stdio: ['ignore', 'pipe', 'inherit'] })
-  let said = ''
-  const over = new Promise(resolve => shell.stdout.once('close', resolve))
+  let output = ''
+  const closed = new Promise(resolve => shell.stdout.once('close', resolve))
   await new Promise<void>(resolve => {
     shell.stdout.on('data', (chunk: Buffer) => {
-      said += chunk.toString()
+      output += chunk.toString()
       resolve()
     })
   })
-  expect(said.trim()).toBe(String(shell.pid))
+  expect(output.trim()).toBe(String(shell.pid))
   shell.kill('SIGTERM')
-  await over
-  expect(said).toMatch(/ended\n$/)
+  await closed
+  expect(output).toMatch(/ended\n$/)
 })

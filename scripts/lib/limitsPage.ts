@@ -25,7 +25,7 @@ const SECTIONS: readonly Section[] = [
       'src/platform/libp2p/limits.ts TARGET_LINKS MAX_LINKS',
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
-      'src/node/classroom/classDesk.ts MAX_PUPILS',
+      'src/node/classroom/classDesk.ts MAX_STUDENTS',
       'headless/options.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/taste/judge.ts MAX_TASTE_SLOTS'
     ]
@@ -51,8 +51,8 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/node/peers/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES MESSAGE_COST_BYTES',
       'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
-      'src/node/live/requests.ts TIMEOUT_MS',
-      'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_TWINS MAX_PROPOSALS_OF_ONE MAX_KNOWN_PEERS',
+      'src/node/live/requests.ts MIN_TIMEOUT_MS',
+      'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_EQUIVOCATING_BLOCKS MAX_PROPOSALS_PER_PROPOSER MAX_KNOWN_PEERS',
       'src/node/peers/peerBook.ts DISTRUST_AFTER',
       'src/platform/libp2p/gossip.ts PENALTY_SCORE',
       'src/platform/libp2p/limits.ts PENALTY_HALF_LIFE_MS MAX_GOSSIP_BACKLOG_BYTES PING_TIMEOUT_MS'
@@ -64,26 +64,26 @@ const SECTIONS: readonly Section[] = [
       'src/node/disk/storeKeeper.ts BUDGET_BYTES BUDGET_SHARE',
       'src/platform/memoryStore.ts MEMORY_STORE_BYTES',
       'src/node/disk/snapshots.ts SNAPSHOT_EVERY',
-      'src/node/ports.ts KEPT_SNAPSHOTS',
+      'src/node/ports.ts RETAINED_SNAPSHOTS',
       'src/node/peers/stateSync.ts STATE_SYNC_FROM',
       'src/node/disk/storeKeeper.ts MAX_WAITING_VOTES',
       'src/node/disk/nodeFile.ts MAX_NODE_FILE_BYTES',
       'src/core/proof/file.ts MAX_FILE_CHARS',
-      'src/platform/browser/originDb.ts KNOWN_NETWORKS',
-      'src/core/crypto/seal.ts MIN_PASSPHRASE'
+      'src/platform/browser/originDb.ts MAX_KNOWN_NETWORKS',
+      'src/core/crypto/seal.ts MIN_PASSPHRASE_LENGTH'
     ]
   },
   {
     heading: 'Agents and their scripts',
     limits: [
       'src/agent/config/toml.ts MAX_TOML_LENGTH',
-      'src/agent/social/cycle.ts INTENTS_PER_HEIGHT',
+      'src/agent/social/cycle.ts MAX_INTENTS_PER_HEIGHT',
       'src/node/turns/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
-      'src/platform/sandbox/scriptHost.ts MIN_WALL_MS MAX_WALL_MS',
+      'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
       'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES',
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
-      'src/agent/config/schema.ts MAX_SPEND_MILLI'
+      'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS'
     ]
   },
   {
@@ -102,13 +102,13 @@ const SECTIONS: readonly Section[] = [
 ]
 
 const UNITS: readonly [suffix: RegExp, text: (value: number) => string][] = [
-  [/(_MS|Ms)(\.|$)/, duration],
-  [/_SECONDS$/, value => duration(1000 * value)],
-  [/bytesPerSecond|BYTES_PER_SECOND/, value => `${size(value)}/s`],
-  [/BYTES|Bytes/, size]
+  [/(_MS|Ms)(\.|$)/, formatDuration],
+  [/_SECONDS$/, value => formatDuration(1000 * value)],
+  [/bytesPerSecond|BYTES_PER_SECOND/, value => `${formatBytes(value)}/s`],
+  [/BYTES|Bytes/, formatBytes]
 ]
 
-function duration(ms: number): string {
+function formatDuration(ms: number): string {
   const units: [number, string][] = [
     [3_600_000, 'h'],
     [60_000, 'min'],
@@ -118,16 +118,16 @@ function duration(ms: number): string {
   return `${ms / unit} ${name}`
 }
 
-function size(bytes: number): string {
+function formatBytes(bytes: number): string {
   if (bytes % 1_000_000 === 0) return `${bytes / 1_000_000} MB`
   if (bytes % 2 ** 20 === 0) return `${bytes / 2 ** 20} MiB`
   return bytes % 1024 === 0 ? `${bytes / 1024} KiB` : `${bytes.toLocaleString('en-US')} bytes`
 }
 
-const shown = (name: string, value: number): string => (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
+const formatValue = (name: string, value: number): string => (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
 
 /** Splits a comment of the form "what it limits: why" into two table cells. */
-function cellsOf(comment: string): [what: string, why: string] | null {
+function splitComment(comment: string): [what: string, why: string] | null {
   const [, what, why] = /^(.+?): (.+)$/.exec(comment) ?? []
   return what === undefined || why === undefined ? null : [what, why.charAt(0).toUpperCase() + why.slice(1)]
 }
@@ -136,20 +136,20 @@ function cellsOf(comment: string): [what: string, why: string] | null {
  * @throws if a listed constant is missing from its file, or its comment does not have the form
  *   "what it limits: why"
  */
-export function limitsPage(root: string): string {
+export function renderLimitsPage(root: string): string {
   const reader = new ConstantReader(root)
-  const rowsOf = (line: string): string[] => {
+  const renderRows = (line: string): string[] => {
     const [file = '', ...names] = line.split(' ')
     const numbers = new Map(reader.numbersOf(file).map(number => [number.name, number]))
     return names.map(name => {
       const number = numbers.get(name)
-      const cells = cellsOf(number?.comment ?? '')
+      const cells = splitComment(number?.comment ?? '')
       if (number === undefined || cells === null) throw new Error(`${file} must define ${name} with a comment of the form "what it limits: why".`)
-      return `| ${cells[0]} | [${shown(name, number.value)}](../${file}) | ${cells[1]} |`
+      return `| ${cells[0]} | [${formatValue(name, number.value)}](../${file}) | ${cells[1]} |`
     })
   }
   const sections = SECTIONS.map(({ heading, text, limits }) =>
-    [`## ${heading}`, '', ...(text === undefined ? [] : [text, '']), '| Limit | Value | Reason |', '|---|---|---|', ...limits.flatMap(rowsOf), ''].join('\n')
+    [`## ${heading}`, '', ...(text === undefined ? [] : [text, '']), '| Limit | Value | Reason |', '|---|---|---|', ...limits.flatMap(renderRows), ''].join('\n')
   )
   return `# Limits
 

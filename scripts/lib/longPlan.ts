@@ -43,7 +43,7 @@ export interface Campaign {
 }
 
 /** Liveness statistics of a room, for one seed or summed over many. */
-export interface RoomSums {
+export interface RoomTotals {
   /**
    * `peopledMs` is the time during which the server and at least one other node were present.
    * `quietMs` is the part of that time without a new final block.
@@ -57,7 +57,7 @@ export interface RoomSums {
 }
 
 /** The result of one seed, as the simulator prints it with `--json`. */
-export interface SeedResult extends Partial<Omit<RoomSums, 'dead'>> {
+export interface SeedResult extends Partial<Omit<RoomTotals, 'dead'>> {
   /** When the room halted permanently, or null if it did not. */
   diedAtMs?: number | null
   virtualMs?: number
@@ -79,7 +79,7 @@ export interface SliceRecord {
   /** A digest of the event log hashes of all completed seeds, in order. */
   digest: string
   /** This slice's contribution to the campaign's totals. */
-  rooms?: RoomSums
+  rooms?: RoomTotals
   /**
    * For the room mix: the virtual time simulated, and the number of runs that ended because they
    * exceeded the Byzantine bound.
@@ -98,14 +98,14 @@ export interface Progress {
   failures: SeedResult[]
   slices: SliceRecord[]
   /** Present only for campaigns with visitors or attacks. */
-  rooms?: RoomSums
+  rooms?: RoomTotals
 }
 
 /**
  * The totals of a run. A record also stores those of its predecessor, whose histories the code no
  * longer produces.
  */
-export interface Earlier {
+export interface RunSummary {
   commit: string
   seeds: number
   virtualHours: number
@@ -120,7 +120,7 @@ export interface LongRun {
   commit: string
   /** The total running time of all simulator processes. */
   processMs: number
-  earlier: Earlier | null
+  earlier: RunSummary | null
   plan: Progress[]
 }
 
@@ -136,25 +136,25 @@ const sliceSeeds = ({ minutes = 1 }: Campaign): number => Math.min(SLICE_SEEDS, 
 
 export function newProgress(campaign: Campaign, firstSeed: number): Progress {
   const slices = Array.from({ length: Math.ceil(campaign.seeds / sliceSeeds(campaign)) }, (): SliceRecord => ({ done: 0, first: '', digest: '' }))
-  return { campaign, firstSeed, failures: [], slices, ...(isRoom(campaign) ? { rooms: noSums() } : {}) }
+  return { campaign, firstSeed, failures: [], slices, ...(tracksRoomTotals(campaign) ? { rooms: emptyTotals() } : {}) }
 }
 
-const noSums = (): RoomSums => ({ peopledMs: 0, quietMs: 0, longestMs: 0, dead: 0 })
+const emptyTotals = (): RoomTotals => ({ peopledMs: 0, quietMs: 0, longestMs: 0, dead: 0 })
 
-const isRoom = ({ attack, visitors }: Campaign): boolean => attack !== undefined || visitors !== undefined
+const tracksRoomTotals = ({ attack, visitors }: Campaign): boolean => attack !== undefined || visitors !== undefined
 
 /**
  * Returns the unfinished slices, interleaved so that all campaigns advance evenly whenever the run
  * is stopped. A partly finished slice resumes at its next seed.
  */
-export function slicesLeft(plan: readonly Progress[]): Slice[] {
-  const slices = plan.flatMap(({ campaign, firstSeed, slices: records }, place) =>
+export function remainingSlices(plan: readonly Progress[]): Slice[] {
+  const slices = plan.flatMap(({ campaign, firstSeed, slices: records }, campaignIndex) =>
     records.map(({ done }, slice): Slice & { turn: number } => {
       const offset = slice * sliceSeeds(campaign)
       const size = Math.min(sliceSeeds(campaign), campaign.seeds - offset)
       // Sorting by relative position spreads the slices of a short campaign among those of a long
       // one.
-      return { campaign: place, slice, firstSeed: firstSeed + offset + done, seeds: size - done, turn: (slice + 0.5) / records.length }
+      return { campaign: campaignIndex, slice, firstSeed: firstSeed + offset + done, seeds: size - done, turn: (slice + 0.5) / records.length }
     })
   )
   return slices
@@ -166,13 +166,13 @@ export function slicesLeft(plan: readonly Progress[]): Slice[] {
 /**
  * Selects up to `seeds` further seeds from each campaign, for a short run that covers all of them.
  */
-export function nextOfEach(slices: readonly Slice[], seeds: number): Slice[] {
-  const firsts = slices.filter((slice, i) => slices.findIndex(({ campaign }) => campaign === slice.campaign) === i)
-  return firsts.map(slice => ({ ...slice, seeds: Math.min(seeds, slice.seeds) }))
+export function nextSeedsPerCampaign(slices: readonly Slice[], seeds: number): Slice[] {
+  const firstSlices = slices.filter((slice, i) => slices.findIndex(({ campaign }) => campaign === slice.campaign) === i)
+  return firstSlices.map(slice => ({ ...slice, seeds: Math.min(seeds, slice.seeds) }))
 }
 
 /** Records the result of the next seed in a slice. */
-export function note(progress: Progress, slice: number, result: SeedResult): void {
+export function recordResult(progress: Progress, slice: number, result: SeedResult): void {
   const record = progress.slices[slice]!
   if (record.done === 0) record.first = result.logHash
   record.digest = createHash('sha256').update(`${record.digest}:${result.logHash}`).digest('hex').slice(0, DIGEST_DIGITS)
@@ -190,7 +190,7 @@ export function note(progress: Progress, slice: number, result: SeedResult): voi
     visits.longestWaitMs = Math.max(visits.longestWaitMs, result.longestWaitMs ?? 0)
   }
   if (progress.rooms === undefined) return
-  for (const rooms of [progress.rooms, (record.rooms ??= noSums())]) {
+  for (const rooms of [progress.rooms, (record.rooms ??= emptyTotals())]) {
     rooms.peopledMs += peopledMs
     rooms.quietMs += quietMs
     rooms.longestMs = Math.max(rooms.longestMs, longestMs)
@@ -202,9 +202,9 @@ export function note(progress: Progress, slice: number, result: SeedResult): voi
  * Resets every slice that contains a failed seed, so that it runs again from its first seed after a
  * fix. The recorded digest is no longer valid, because the failed history ended at the failure.
  */
-export function reopen({ campaign, firstSeed, failures, slices, rooms }: Progress): void {
+export function resetFailedSlices({ campaign, firstSeed, failures, slices, rooms }: Progress): void {
   for (const slice of new Set(failures.splice(0).map(({ seed }) => Math.floor((seed - firstSeed) / sliceSeeds(campaign))))) {
-    const { peopledMs, quietMs, dead } = slices[slice]!.rooms ?? noSums()
+    const { peopledMs, quietMs, dead } = slices[slice]!.rooms ?? emptyTotals()
     slices[slice] = { done: 0, first: '', digest: '' }
     if (rooms === undefined) continue
     rooms.peopledMs -= peopledMs
@@ -228,11 +228,11 @@ export function countFailures({ failures }: Progress): { violations: number; sta
   return { violations: failures.length - stalls, stalls }
 }
 
-export function nameOf({ family, mode, nodes, byzantine, attack, visitors, liars }: Campaign): string {
+export function campaignName({ family, mode, nodes, byzantine, attack, visitors, liars }: Campaign): string {
   return [`${family}${mode === null ? '' : `:${mode}`}`, visitors ?? `n=${nodes ?? '4-7'}`, `f=${byzantine}`, ...[attack ?? liars ?? []].flat()].join(' ')
 }
 
-const hoursOf = (seeds: number, minutes: number): number => Math.round((seeds * minutes) / 6) / 10
+const toHours = (seeds: number, minutes: number): number => Math.round((seeds * minutes) / 6) / 10
 
 /**
  * Returns the virtual minutes simulated. Runs of the room mix vary in length, so their recorded
@@ -244,7 +244,7 @@ function minutesRun(progress: Progress, minutes: number): number {
 }
 
 /** Returns the totals over all campaigns. */
-export function sumUp({ commit, minutes, plan }: LongRun): Earlier {
+export function summariseRun({ commit, minutes, plan }: LongRun): RunSummary {
   const sum = { commit, seeds: 0, virtualHours: 0, violations: 0, stalls: 0 }
   let virtualMinutes = 0
   for (const progress of plan) {
@@ -254,19 +254,19 @@ export function sumUp({ commit, minutes, plan }: LongRun): Earlier {
     sum.violations += violations
     sum.stalls += stalls
   }
-  return { ...sum, virtualHours: hoursOf(virtualMinutes, 1) }
+  return { ...sum, virtualHours: toHours(virtualMinutes, 1) }
 }
 
 /**
  * Creates the record that replaces `earlier` after histories have changed.
  * @param changed selects the campaigns to restart; the others keep their progress
  */
-export function renew(earlier: LongRun | null, changed: (campaign: Campaign) => boolean, next: LongRun): LongRun {
+export function restartCampaigns(earlier: LongRun | null, changed: (campaign: Campaign) => boolean, next: LongRun): LongRun {
   if (earlier === null) return next
-  const kept = earlier.plan.filter(({ campaign }) => !changed(campaign))
-  const plan = next.plan.map(fresh => kept.find(({ campaign }) => nameOf(campaign) === nameOf(fresh.campaign)) ?? fresh)
-  const outdated = sumUp({ ...earlier, plan: earlier.plan.filter(progress => !kept.includes(progress)) })
-  return { ...next, processMs: kept.length === 0 ? 0 : earlier.processMs, earlier: outdated, plan }
+  const unchanged = earlier.plan.filter(({ campaign }) => !changed(campaign))
+  const plan = next.plan.map(fresh => unchanged.find(({ campaign }) => campaignName(campaign) === campaignName(fresh.campaign)) ?? fresh)
+  const outdated = summariseRun({ ...earlier, plan: earlier.plan.filter(progress => !unchanged.includes(progress)) })
+  return { ...next, processMs: unchanged.length === 0 ? 0 : earlier.processMs, earlier: outdated, plan }
 }
 
 /** A recorded seed and the event log hash that it must reproduce. */
@@ -281,25 +281,25 @@ export interface Sample {
  * Replaying these seeds shows whether the record still matches the code. Failed seeds are skipped,
  * because a fix changes their history.
  */
-export function samplesOf({ plan }: LongRun, turn: number): Sample[] {
+export function pickSamples({ plan }: LongRun, turn: number): Sample[] {
   return plan.flatMap(({ campaign, firstSeed, slices, failures }) => {
-    const begun = slices
+    const started = slices
       .map(({ done, first }, slice) => ({ done, first, seed: firstSeed + slice * sliceSeeds(campaign) }))
       .filter(({ done, seed }) => done > 0 && !failures.some(failure => failure.seed === seed))
-    const sample = begun[turn % Math.max(1, begun.length)]
+    const sample = started[turn % Math.max(1, started.length)]
     return sample === undefined ? [] : [{ campaign, seed: sample.seed, logHash: sample.first }]
   })
 }
 
 /** Serialises the record as JSON. Simple slices take one line each, which keeps diffs small. */
-export function textOf(run: LongRun): string {
+export function serialiseRun(run: LongRun): string {
   const text = JSON.stringify(run, null, 2)
   return `${text.replace(/\{\s+"done": (\d+),\s+"first": ("\w*"),\s+"digest": ("\w*")\s+\}/g, '{ "done": $1, "first": $2, "digest": $3 }')}\n`
 }
 
 /** Renders the record as Markdown for docs/FIGURES.md. */
-export function figuresOf(run: LongRun): string {
-  const all = sumUp(run)
+export function renderResults(run: LongRun): string {
+  const all = summariseRun(run)
   return [
     ...(run.plan.some(({ rooms }) => rooms !== undefined) ? [...mixRows(run), ...roomRows(run)] : faultRows(run)),
     '',
@@ -312,8 +312,8 @@ export function figuresOf(run: LongRun): string {
   ].join('\n')
 }
 
-const rowOf = (cells: readonly unknown[]): string => `| ${cells.join(' | ')} |`
-const share = (done: number, seeds: number): string => `${done.toLocaleString('en')} of ${seeds.toLocaleString('en')}`
+const tableRow = (cells: readonly unknown[]): string => `| ${cells.join(' | ')} |`
+const formatProgress = (done: number, seeds: number): string => `${done.toLocaleString('en')} of ${seeds.toLocaleString('en')}`
 
 function faultRows({ plan, minutes }: LongRun): string[] {
   const rows = plan.map(progress => {
@@ -324,13 +324,13 @@ function faultRows({ plan, minutes }: LongRun): string[] {
       `${family}${mode === null ? '' : `, ${mode}`}`,
       nodes,
       byzantine,
-      share(done, seeds),
-      `${hoursOf(done, minutes).toLocaleString('en')} h`,
+      formatProgress(done, seeds),
+      `${toHours(done, minutes).toLocaleString('en')} h`,
       violations,
       stalls
     ]
   })
-  return ['| family | nodes | Byzantine nodes | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(rowOf)]
+  return ['| family | nodes | Byzantine nodes | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(tableRow)]
 }
 
 /**
@@ -347,10 +347,10 @@ function mixRows({ plan, minutes }: LongRun): string[] {
     const virtualMinutes = sum(progress => minutesRun(progress, minutes))
     const outOfBound = sum(({ slices }) => slices.reduce((all, { mix }) => all + (mix?.outOfBound ?? 0), 0))
     const failures = [sum(progress => countFailures(progress).violations), sum(progress => countFailures(progress).stalls)]
-    return [kind, share(sum(seedsDone), planned), `${hoursOf(1, virtualMinutes)} h`, outOfBound, ...failures]
+    return [kind, formatProgress(sum(seedsDone), planned), `${toHours(1, virtualMinutes)} h`, outOfBound, ...failures]
   })
   const header = ['| room mix | seeds | virtual time | exceeded the Byzantine bound | violations | stalls |', '|---|---|---|---|---|---|']
-  return rows.length === 0 ? [] : [...header, ...rows.map(rowOf), '']
+  return rows.length === 0 ? [] : [...header, ...rows.map(tableRow), '']
 }
 
 /** Renders one row for each attack or visitor pattern, summed over its families. */
@@ -373,7 +373,7 @@ function roomRows({ plan, minutes }: LongRun): string[] {
     return [
       kind,
       [...new Set(parts.map(({ campaign }) => campaign.family))].join(', '),
-      share(
+      formatProgress(
         sum(seedsDone),
         sum(({ campaign }) => campaign.seeds)
       ),
@@ -390,6 +390,6 @@ function roomRows({ plan, minutes }: LongRun): string[] {
   return [
     '| room | families | seeds | time per seed | halted | violations | liveness failures | longest pause | time without a final block | new rooms | longest wait of a newcomer |',
     '|---|---|---|---|---|---|---|---|---|---|---|',
-    ...rows.map(rowOf)
+    ...rows.map(tableRow)
   ]
 }

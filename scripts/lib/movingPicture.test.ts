@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { animatedWebp } from './movingPicture'
 
 /** Builds a WebP file in the form that Chromium produces: a header followed by one image chunk. */
-function still(data: string): Buffer {
+function stillImage(data: string): Buffer {
   const file = Buffer.from(`RIFF....WEBPVP8 ....${data}`, 'latin1')
   file.writeUInt32LE(file.length - 8, 4)
   file.writeUInt32LE(data.length, 16)
@@ -10,8 +10,8 @@ function still(data: string): Buffer {
 }
 
 it('writes the canvas size and each frame’s position and duration into one file', () => {
-  const first = { x: 0, y: 0, width: 640, height: 480, durationMs: 150, webp: still('odd') }
-  const second = { x: 20, y: 42, width: 3, height: 5, durationMs: 400, webp: still('even') }
+  const first = { x: 0, y: 0, width: 640, height: 480, durationMs: 150, webp: stillImage('odd') }
+  const second = { x: 20, y: 42, width: 3, height: 5, durationMs: 400, webp: stillImage('even') }
   const file = animatedWebp(640, 480, [first, second])
   expect(file.toString('latin1', 0, 4) + file.toString('latin1', 8, 12)).toBe('RIFFWEBP')
   expect(file.readUInt32LE(4)).toBe(file.length - 8)
@@ -22,9 +22,9 @@ it('writes the canvas size and each frame’s position and duration into one fil
     at += 8 + size + (size % 2)
   }
   expect(chunks.map(({ name }) => name)).toEqual(['VP8X', 'ANIM', 'ANMF', 'ANMF'])
-  const three = (data: Buffer, at: number) => data.readUIntLE(at, 3)
-  expect([three(chunks[0]!.data, 4), three(chunks[0]!.data, 7)]).toEqual([639, 479])
+  const readUint24 = (data: Buffer, at: number) => data.readUIntLE(at, 3)
+  expect([readUint24(chunks[0]!.data, 4), readUint24(chunks[0]!.data, 7)]).toEqual([639, 479])
   const frame = chunks[3]!.data
-  expect([0, 3, 6, 9, 12].map(at => three(frame, at))).toEqual([10, 21, 2, 4, 400])
+  expect([0, 3, 6, 9, 12].map(at => readUint24(frame, at))).toEqual([10, 21, 2, 4, 400])
   expect(frame.toString('latin1', 16, 20) + frame.toString('latin1', 24)).toBe('VP8 even')
 })

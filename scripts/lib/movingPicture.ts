@@ -26,7 +26,7 @@ function chunk(name: string, ...parts: Buffer[]): Buffer {
   return Buffer.concat([head, padded(data)])
 }
 
-function numbers(...values: [value: number, bytes: number][]): Buffer {
+function littleEndian(...values: [value: number, bytes: number][]): Buffer {
   const data = Buffer.alloc(values.reduce((sum, [, bytes]) => sum + bytes, 0))
   let at = 0
   for (const [value, bytes] of values) at = data.writeUIntLE(value, at, bytes)
@@ -34,7 +34,7 @@ function numbers(...values: [value: number, bytes: number][]): Buffer {
 }
 
 /** Extracts the compressed image chunk, including its header, from a WebP file. */
-function pictureIn(webp: Buffer): Buffer {
+function imageChunkOf(webp: Buffer): Buffer {
   for (let at = 12; at + 8 <= webp.length;) {
     const name = webp.toString('latin1', at, at + 4)
     const end = at + 8 + webp.readUInt32LE(at + 4)
@@ -53,30 +53,30 @@ export function animatedWebp(width: number, height: number, frames: readonly Fra
   const OVERWRITE = 2
   const body = Buffer.concat([
     Buffer.from('WEBP'),
-    chunk('VP8X', numbers([ANIMATED, 1], [0, 3], [width - 1, 3], [height - 1, 3])),
-    chunk('ANIM', numbers([0, 4], [0, 2])),
+    chunk('VP8X', littleEndian([ANIMATED, 1], [0, 3], [width - 1, 3], [height - 1, 3])),
+    chunk('ANIM', littleEndian([0, 4], [0, 2])),
     ...frames.map(each =>
       chunk(
         'ANMF',
-        numbers([each.x / 2, 3], [each.y / 2, 3], [each.width - 1, 3], [each.height - 1, 3], [each.durationMs, 3], [OVERWRITE, 1]),
-        pictureIn(each.webp)
+        littleEndian([each.x / 2, 3], [each.y / 2, 3], [each.width - 1, 3], [each.height - 1, 3], [each.durationMs, 3], [OVERWRITE, 1]),
+        imageChunkOf(each.webp)
       )
     )
   ])
-  return Buffer.concat([Buffer.from('RIFF'), numbers([body.length, 4]), body])
+  return Buffer.concat([Buffer.from('RIFF'), littleEndian([body.length, 4]), body])
 }
 
 /** Takes PNG screenshots of the page at regular intervals until `scenario` finishes. */
-export async function film(page: Page, frameMs: number, story: () => Promise<void>): Promise<{ png: string; durationMs: number }[]> {
+export async function recordFrames(page: Page, frameMs: number, scenario: () => Promise<void>): Promise<{ png: string; durationMs: number }[]> {
   const shots: { png: string; at: number }[] = []
-  const told = { ended: false }
-  const telling = story().finally(() => (told.ended = true))
-  while (!told.ended) {
+  const playback = { ended: false }
+  const playing = scenario().finally(() => (playback.ended = true))
+  while (!playback.ended) {
     const at = Date.now()
     shots.push({ png: (await page.screenshot({ scale: 'device' })).toString('base64'), at })
     await page.waitForTimeout(Math.max(0, frameMs - (Date.now() - at)))
   }
-  await telling
+  await playing
   return shots.map(({ png, at }, i) => ({ png, durationMs: (shots[i + 1]?.at ?? at + frameMs) - at }))
 }
 
@@ -84,7 +84,7 @@ export async function film(page: Page, frameMs: number, story: () => Promise<voi
  * Encodes the screenshots as an animation. `page` is a blank page that provides the browser's image
  * decoder and encoder.
  */
-export async function encodeFilm(
+export async function encodeAnimation(
   page: Page,
   shots: readonly { png: string; durationMs: number }[],
   quality: number
@@ -92,23 +92,23 @@ export async function encodeFilm(
   let size = { width: 0, height: 0 }
   const frames: Frame[] = []
   for (const { png, durationMs } of shots) {
-    const cut = await page.evaluate(cutToChange, { png, quality })
-    size = cut.canvas
+    const cropped = await page.evaluate(cropToChanges, { png, quality })
+    size = cropped.canvas
     const last = frames.at(-1)
-    if (cut.webp === null && last !== undefined) frames[frames.length - 1] = { ...last, durationMs: last.durationMs + durationMs }
-    if (cut.webp !== null) frames.push({ ...cut.place, durationMs, webp: Buffer.from(cut.webp, 'base64') })
+    if (cropped.webp === null && last !== undefined) frames[frames.length - 1] = { ...last, durationMs: last.durationMs + durationMs }
+    if (cropped.webp !== null) frames.push({ ...cropped.place, durationMs, webp: Buffer.from(cropped.webp, 'base64') })
   }
   return { ...size, webp: animatedWebp(size.width, size.height, frames) }
 }
 
-interface Cut {
+interface CroppedFrame {
   canvas: { width: number; height: number }
   place: { x: number; y: number; width: number; height: number }
   /** The cropped frame in base64, or null if nothing changed. */
   webp: string | null
 }
 
-async function cutToChange({ png, quality }: { png: string; quality: number }): Promise<Cut> {
+async function cropToChanges({ png, quality }: { png: string; quality: number }): Promise<CroppedFrame> {
   const memory = window as unknown as { before?: Uint32Array }
   const picture = await createImageBitmap(await (await fetch(`data:image/png;base64,${png}`)).blob())
   const { width, height } = picture

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
 /** The file that the build writes next to the bundled code. */
-const NOTICES = 'licences.txt'
+const NOTICES_FILE = 'licences.txt'
 
 /** @typedef {{name: string, version: string, licence: string, text: string}} Notice */
 
@@ -28,7 +28,7 @@ const readManifest = folder =>
   /** @type {{name?: string, version?: string, license?: string}} */ (JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')))
 
 /** @param {string} folder @returns {Notice} */
-function noticeOf(folder) {
+function readNotice(folder) {
   const { name = '', version = '', license = '' } = readManifest(folder)
   const texts = readdirSync(folder).filter(file => /^(licen[cs]e|copying|notice)/i.test(file))
   return { name, version, licence: license, text: texts.map(file => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n') }
@@ -39,7 +39,7 @@ function noticeOf(folder) {
  * gathers the workers' licences, and `write` adds those of the main bundle and emits the file.
  * @returns {{collect: import('vite').Plugin, write: import('vite').Plugin}}
  */
-export function notices() {
+export function licenceNoticePlugins() {
   /** @type {Map<string, Notice>} */
   const found = new Map()
   /** @param {import('vite').Rolldown.OutputBundle} bundle */
@@ -48,7 +48,7 @@ export function notices() {
       // Assets, such as the font, name their source files relative to the project.
       for (const id of part.type === 'chunk' ? part.moduleIds : part.originalFileNames.map(file => resolve(file))) {
         const folder = packageFolder(id.replaceAll('\\', '/'))
-        if (folder !== null && !found.has(folder)) found.set(folder, noticeOf(folder))
+        if (folder !== null && !found.has(folder)) found.set(folder, readNotice(folder))
       }
     }
   }
@@ -59,7 +59,7 @@ export function notices() {
       apply: 'build',
       generateBundle(_, bundle) {
         collect(bundle)
-        this.emitFile({ type: 'asset', fileName: NOTICES, source: sheet([...found.values()]) })
+        this.emitFile({ type: 'asset', fileName: NOTICES_FILE, source: renderNotices([...found.values()]) })
       }
     }
   }
@@ -69,7 +69,7 @@ export function notices() {
  * @param {Notice[]} all
  * @returns {string} each distinct licence text, below the packages that use it
  */
-function sheet(all) {
+function renderNotices(all) {
   /** @type {Map<string, string[]>} */
   const byText = new Map()
   for (const { name, version, licence, text } of all) {

@@ -25,7 +25,7 @@ const filesOf = report => /** @type {{testResults?: FileResult[]} | null} */ (re
  * @returns {Count} at least one failure if the run failed, even if no test did (as when a file
  *   cannot be loaded)
  */
-export function countVitest(report, exitedWell) {
+export function countVitest(report, exitedCleanly) {
   const files = /** @type {{testResults?: FileResult[]} | null} */ (report)?.testResults
   if (!files) return { passed: 0, failed: 1, skipped: 0 }
   const count = { passed: 0, failed: 0, skipped: 0 }
@@ -38,7 +38,7 @@ export function countVitest(report, exitedWell) {
     }
     if (file.status === 'failed' && count.failed === failedBefore) count.failed++
   }
-  if (!exitedWell && count.failed === 0) count.failed++
+  if (!exitedCleanly && count.failed === 0) count.failed++
   return count
 }
 
@@ -47,14 +47,14 @@ export function countVitest(report, exitedWell) {
  * @param {boolean} exitedCleanly whether the exit code was 0
  * @returns {Count} at least one failure if the command failed or printed no such line
  */
-export function countSummary(output, exitedWell) {
+export function countSummary(output, exitedCleanly) {
   const summary = [...stripVTControlCharacters(output).matchAll(/^(\d+) passed, (\d+) failed/gm)].at(-1)
   if (!summary) return { passed: 0, failed: 1, skipped: 0 }
-  return { passed: Number(summary[1]), failed: Math.max(Number(summary[2]), exitedWell ? 0 : 1), skipped: 0 }
+  return { passed: Number(summary[1]), failed: Math.max(Number(summary[2]), exitedCleanly ? 0 : 1), skipped: 0 }
 }
 
 /** @param {readonly Count[]} counts @returns {Count} */
-export function total(counts) {
+export function sumCounts(counts) {
   const sum = { passed: 0, failed: 0, skipped: 0 }
   for (const { passed, failed, skipped } of counts) {
     sum.passed += passed
@@ -69,7 +69,7 @@ export function total(counts) {
  * @param {string} root
  * @returns {{file: string, seconds: number}[]} all test files, slowest first
  */
-export const slowest = (report, root) =>
+export const slowestFiles = (report, root) =>
   filesOf(report)
     .map(({ name, startTime, endTime }) => ({ file: relative(root, name), seconds: (endTime - startTime) / 1000 }))
     .sort((a, b) => b.seconds - a.seconds)
@@ -78,17 +78,17 @@ export const slowest = (report, root) =>
  * Quotes text for a POSIX shell.
  * @param {string} text
  */
-const quoted = text => `'${text.replaceAll("'", String.raw`'\''`)}'`
+const shellQuote = text => `'${text.replaceAll("'", String.raw`'\''`)}'`
 
 /** Failure messages in the summary are truncated to this many characters. */
-const REASON = 300
+const MAX_REASON_LENGTH = 300
 
 /**
  * Formats the first line of a failure as a shell comment, because the full log may no longer be
  * available.
  * @param {string | undefined} message
  */
-const reason = message => (message ? `\n  # ${message.split('\n', 1)[0]?.slice(0, REASON)}` : '')
+const failureComment = message => (message ? `\n  # ${message.split('\n', 1)[0]?.slice(0, MAX_REASON_LENGTH)}` : '')
 
 /**
  * Returns a command to rerun each failed test, and each file that could not be loaded.
@@ -99,14 +99,14 @@ const reason = message => (message ? `\n  # ${message.split('\n', 1)[0]?.slice(0
  *   cannot run alone
  * @returns {string[]}
  */
-export const replays = (report, root, command, { wholeFiles = false } = {}) =>
+export const replayCommandsFor = (report, root, command, { wholeFiles = false } = {}) =>
   filesOf(report).flatMap(({ name, status, message, assertionResults }) => {
     const failed = assertionResults.filter(test => test.status === 'failed')
     const file = `${command} ${relative(root, name)}`
-    if (failed.length === 0) return status === 'failed' ? [file + reason(message)] : []
-    if (wholeFiles) return [file + failed.map(({ fullName, failureMessages }) => reason(`${fullName}: ${failureMessages?.[0] ?? ''}`)).join('')]
+    if (failed.length === 0) return status === 'failed' ? [file + failureComment(message)] : []
+    if (wholeFiles) return [file + failed.map(({ fullName, failureMessages }) => failureComment(`${fullName}: ${failureMessages?.[0] ?? ''}`)).join('')]
     // `-t` takes a regular expression, so the name must be escaped.
     return failed.map(
-      ({ fullName, failureMessages }) => `${file} -t ${quoted(fullName.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))}${reason(failureMessages?.[0])}`
+      ({ fullName, failureMessages }) => `${file} -t ${shellQuote(fullName.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))}${failureComment(failureMessages?.[0])}`
     )
   })

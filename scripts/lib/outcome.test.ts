@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countSummary, countVitest, replays, slowest, total } from './outcome.mjs'
+import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './outcome.mjs'
 
 const file = (status: string, ...tests: string[]) => ({ status, assertionResults: tests.map(each => ({ status: each })) })
 
@@ -29,13 +29,13 @@ it.each([
   ['5 passed, 0 failed', true, 5, 0],
   ['5 passed, 0 failed', false, 5, 1],
   ['no summary', true, 0, 1]
-])('countSummary reads %j (clean exit: %s)', (output, exitedWell, passed, failed) => {
-  expect(countSummary(output, exitedWell)).toMatchObject({ passed, failed })
+])('countSummary reads %j (clean exit: %s)', (output, exitedCleanly, passed, failed) => {
+  expect(countSummary(output, exitedCleanly)).toMatchObject({ passed, failed })
 })
 
 it('sumCounts adds up the counts of all stages', () => {
   expect(
-    total([
+    sumCounts([
       { passed: 1, failed: 0, skipped: 2 },
       { passed: 3, failed: 4, skipped: 0 }
     ])
@@ -59,7 +59,7 @@ describe('run summary', () => {
   }
 
   it('lists the slowest files first', () => {
-    expect(slowest(report, '/q')).toEqual([
+    expect(slowestFiles(report, '/q')).toEqual([
       { file: 'src/b.test.ts', seconds: 8 },
       { file: 'src/a.test.ts', seconds: 2.5 },
       { file: 'src/c.test.ts', seconds: 0 }
@@ -67,18 +67,18 @@ describe('run summary', () => {
   })
 
   it('gives a replay command for each failed test, with its reason, and for each file that could not be loaded', () => {
-    expect(replays(report, '/q', 'npm run test:unit --')).toEqual([
+    expect(replayCommandsFor(report, '/q', 'npm run test:unit --')).toEqual([
       String.raw`npm run test:unit -- src/a.test.ts -t 'R5: it'\''s \(so\) fast'` + '\n  # Error: too slow',
       'npm run test:unit -- src/b.test.ts'
     ])
   })
 
   it('gives a replay command for the whole file if its tests cannot run alone', () => {
-    expect(replays(report, '/q', 'run', { wholeFiles: true })).toEqual(["run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow", 'run src/b.test.ts'])
+    expect(replayCommandsFor(report, '/q', 'run', { wholeFiles: true })).toEqual(["run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow", 'run src/b.test.ts'])
   })
 
   it('is empty if the run wrote no report', () => {
-    expect(slowest(null, '/q')).toEqual([])
-    expect(replays(null, '/q', 'npm run test:unit --')).toEqual([])
+    expect(slowestFiles(null, '/q')).toEqual([])
+    expect(replayCommandsFor(null, '/q', 'npm run test:unit --')).toEqual([])
   })
 })

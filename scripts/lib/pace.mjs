@@ -7,29 +7,29 @@
  */
 
 /** The number of iterations in the benchmark. */
-const STEPS = 40_000_000
+const BENCHMARK_STEPS = 40_000_000
 /** How long the benchmark takes on the reference machine. */
-const QUIET_MS = 50
+const REFERENCE_MS = 50
 /**
  * Caps the slowdown, so that a hanging test ends in reasonable time even on a very slow machine.
  */
-const MOST = 30
+const MAX_SLOWDOWN = 30
 /** `npm test` runs several processes per core, so each test gets only a share of one. */
-const COMPANY = 3
+const CONTENTION_FACTOR = 3
 
 /**
  * @returns {number} how many times slower this machine currently is than the reference, from 1 to
  *   MAX_SLOWDOWN
  */
-function measure() {
+function measureSlowdown() {
   const started = performance.now()
   let value = 1
   // Use only 32-bit integer operations. With an addition, the engine sometimes switches to floating
   // point and takes five times as long.
-  for (let step = 0; step < STEPS; step++) value = Math.imul(value ^ step, 31)
+  for (let step = 0; step < BENCHMARK_STEPS; step++) value = Math.imul(value ^ step, 31)
   // Using the value stops the compiler from optimising the loop away.
-  const took = performance.now() - started + (value === 0.5 ? 1 : 0)
-  return Math.min(MOST, Math.max(1, took / QUIET_MS))
+  const elapsedMs = performance.now() - started + (value === 0.5 ? 1 : 0)
+  return Math.min(MAX_SLOWDOWN, Math.max(1, elapsedMs / REFERENCE_MS))
 }
 
 /**
@@ -37,8 +37,8 @@ function measure() {
  * the environment.
  * @returns {number}
  */
-export function pace() {
-  process.env.QUORUMBLE_PACE ??= measure().toFixed(1)
+export function machineSlowdown() {
+  process.env.QUORUMBLE_PACE ??= measureSlowdown().toFixed(1)
   return Number(process.env.QUORUMBLE_PACE)
 }
 
@@ -46,4 +46,4 @@ export function pace() {
  * @param {number} ms a generous timeout for the reference machine
  * @returns {number} the equivalent timeout for this machine
  */
-export const patience = ms => Math.ceil(ms * pace() * COMPANY)
+export const scaledTimeout = ms => Math.ceil(ms * machineSlowdown() * CONTENTION_FACTOR)

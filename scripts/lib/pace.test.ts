@@ -1,17 +1,17 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { pace, patience } from './pace.mjs'
+import { machineSlowdown, scaledTimeout } from './pace.mjs'
 
 afterEach(() => vi.unstubAllEnvs())
 
 it('measures the slowdown if it is not set, stores it in the environment, and never shortens a timeout', () => {
   vi.stubEnv('QUORUMBLE_PACE', undefined)
-  const measured = pace()
+  const measured = machineSlowdown()
   expect(measured).toBeGreaterThanOrEqual(1)
   expect(Number(process.env.QUORUMBLE_PACE)).toBe(measured)
-  expect(patience(1000)).toBeGreaterThanOrEqual(1000)
+  expect(scaledTimeout(1000)).toBeGreaterThanOrEqual(1000)
 })
 
 it('multiplies a timeout by the slowdown and the contention factor', () => {
   vi.stubEnv('QUORUMBLE_PACE', '2.5')
-  expect(patience(1001)).toBe(7508)
+  expect(scaledTimeout(1001)).toBe(7508)
 })

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { isStale } from './freshness.mjs'
-import { root, tool } from './stages.mjs'
+import { root, toolCommand } from './stages.mjs'
 
 const SOURCES = ['src', 'workers', 'public', 'index.html', 'vite.config.ts', 'package.json', 'package-lock.json']
 
@@ -11,11 +11,11 @@ const SOURCES = ['src', 'workers', 'public', 'index.html', 'vite.config.ts', 'pa
  * Exits the process if the build fails.
  * @param {string} command the command that the error message asks the user to rerun
  */
-export function ensurePage(command) {
+export function ensurePageBuilt(command) {
   const sources = SOURCES.map(name => join(root, name))
   if (!isStale(join(root, 'dist', 'index.html'), sources)) return
   console.log('Building the page …')
-  const [file = '', ...options] = tool('vite')
+  const [file = '', ...options] = toolCommand('vite')
   // Always build for production, even when called from a test runner that sets its own NODE_ENV.
   const env = { ...process.env, NODE_ENV: 'production' }
   const { status } = spawnSync(file, [...options, 'build', '--logLevel', 'warn'], { cwd: root, stdio: 'inherit', env })

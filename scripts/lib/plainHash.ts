@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto'
  * @param parts buffers or hex strings
  * @returns the hash in hex
  */
-export function tagged(tag: string, ...parts: (string | Buffer)[]): string {
+export function referenceTaggedHash(tag: string, ...parts: (string | Buffer)[]): string {
   const hash = createHash('sha256').update(Buffer.of(tag.length)).update(tag)
   for (const part of parts) hash.update(typeof part === 'string' ? Buffer.from(part, 'hex') : part)
   return hash.digest('hex')

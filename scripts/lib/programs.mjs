@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { isStale } from './freshness.mjs'
 import { bundleForNode } from './nodeBundle.mjs'
-import { ensurePage } from './page.mjs'
+import { ensurePageBuilt } from './page.mjs'
 import { root } from './stages.mjs'
 
 const ENTRIES = {
@@ -31,7 +31,7 @@ const folder = join(root, '.cache', 'programs')
  * Replaces `import.meta.url` with the URL of the source file, so that relative paths still resolve
  * in the bundle.
  */
-const OWN_ADDRESSES = {
+const sourceUrlPlugin = {
   name: 'own-addresses',
   /** @param {string} code @param {string} id */
   transform: (code, id) =>
@@ -39,13 +39,13 @@ const OWN_ADDRESSES = {
 }
 
 const buildPrograms = () =>
-  bundleForNode(folder, ENTRIES, { plugins: [OWN_ADDRESSES], external: ['classic-level', 'tsx', 'vite'], chunks: 'shared/[name]-[hash].mjs' })
+  bundleForNode(folder, ENTRIES, { plugins: [sourceUrlPlugin], external: ['classic-level', 'tsx', 'vite'], chunks: 'shared/[name]-[hash].mjs' })
 
 /** @type {Promise<void> | undefined} */
 let ready
 
 async function prepare() {
-  ensurePage('npm run build')
+  ensurePageBuilt('npm run build')
   if (
     isStale(
       join(folder, 'server.mjs'),

@@ -55,12 +55,12 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   classroom: {
     call: ['data', 'src/bridge/classroom.ts', 'ClassCall'],
     reply: ['data', 'src/bridge/classroom.ts', 'ClassReply'],
-    news: ['data', 'src/bridge/classroom.ts', 'ClassNews'],
-    channel: ['data', 'src/bridge/classroom.ts', 'ChannelWords'],
-    student: ['data', 'src/bridge/classroom.ts', 'PupilWords'],
-    signed: ['data', 'src/bridge/classroom.ts', 'SignedWords'],
-    teacher: ['data', 'src/bridge/classroom.ts', 'TeacherWish'],
-    port: ['data', 'src/bridge/classroom.ts', 'PortWish'],
+    change: ['data', 'src/bridge/classroom.ts', 'ClassUpdate'],
+    channel: ['data', 'src/bridge/classroom.ts', 'ClassChannelMessage'],
+    student: ['data', 'src/bridge/classroom.ts', 'StudentMessage'],
+    signed: ['data', 'src/bridge/classroom.ts', 'SignedPayload'],
+    teacher: ['data', 'src/bridge/classroom.ts', 'TeacherCommand'],
+    port: ['data', 'src/bridge/classroom.ts', 'NetworkCommand'],
     teacherRequest: ['json', 'src/app/classroom/classLine.svelte.ts'],
     studentRequest: ['json', 'src/app/classroom/pupilLine.svelte.ts'],
     savedClass: ['json', 'src/app/classroom/past.svelte.ts'],
@@ -69,7 +69,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   },
   scripts: {
     view: ['data', 'src/agent/script/view.ts', 'ScriptView'],
-    decision: ['strings', 'src/agent/script/decision.ts', 'KNOWN'],
+    decision: ['strings', 'src/agent/script/decision.ts', 'DECISION_FIELDS'],
     ordering: ['values', 'src/agent/script/decision.ts', 'Ordering'],
     socialDecision: ['data', 'src/agent/script/decision.ts', 'SocialDecision'],
     transfer: ['data', 'src/agent/script/decision.ts', 'transfers'],
@@ -81,15 +81,15 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     labCall: ['objects', 'src/sim/lab/ownRules.ts', 'viewOf']
   },
   links: {
-    labKeys: ['strings', 'src/bridge/labLink.ts', 'queryOf'],
-    labActions: ['values', 'src/bridge/lab.ts', 'Act'],
+    labKeys: ['strings', 'src/bridge/labLink.ts', 'formatLabLink'],
+    labActions: ['values', 'src/bridge/lab.ts', 'LabAction'],
     roomKeys: ['strings', 'src/app/routes.ts', 'roomHref'],
     sharedAgent: ['json', 'src/app/logic/share.ts']
   },
   recordings: {
     line: ['json', 'src/sim/record.ts'],
     encoding: ['objects', 'src/sim/record.ts', 'toPlain'],
-    message: ['objects', 'src/sim/record.ts', 'withBytes'],
+    message: ['objects', 'src/sim/record.ts', 'encodeMessages'],
     opening: ['data', 'src/node/disk/openCore.ts', 'Opening'],
     input: ['data', 'src/node/messages.ts', 'Input'],
     // A recording holds the hash of each effect's JSON, so the order of its keys matters too.
@@ -115,15 +115,15 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     store: ['strings', 'headless/dataDirectory.ts', 'STORE_FOLDER'],
     archivedStore: ['strings', 'headless/dataDirectory.ts', 'ASIDE_PREFIX'],
     automaticArchive: ['strings', 'headless/dataDirectory.ts', 'AUTOMATIC_SUFFIX'],
-    watermarks: ['strings', 'headless/dataDirectory.ts', 'MARKS_FOLDER'],
-    watermark: ['strings', 'src/node/disk/markName.ts', 'markName'],
-    data: ['strings', 'headless/options.ts', 'DATA_DIRECTORY'],
+    watermarks: ['strings', 'headless/dataDirectory.ts', 'WATERMARKS_FOLDER'],
+    watermark: ['strings', 'src/node/disk/markName.ts', 'watermarkFileName'],
+    data: ['strings', 'headless/options.ts', 'DEFAULT_DATA_DIRECTORY'],
     user: ['strings', 'headless/userFolder.ts', 'userFolder'],
     agents: ['strings', 'headless/agentCommand.ts', 'dataDirectory'],
     minerChain: ['strings', 'headless/miner.ts', 'dataDirectory'],
-    class: ['strings', 'headless/classFile.ts', 'FILE'],
-    teacher: ['strings', 'headless/teacherKey.ts', 'FILE'],
-    plots: ['strings', 'src/node/plots/plotDisk.ts', 'folderName'],
+    class: ['strings', 'headless/classFile.ts', 'FILE_NAME'],
+    teacher: ['strings', 'headless/teacherKey.ts', 'FILE_NAME'],
+    plots: ['strings', 'src/node/plots/plotDisk.ts', 'plotFolderName'],
     plot: ['strings', 'src/node/plots/plotService.ts', 'plotName']
   },
   databases: {
@@ -132,7 +132,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     levelKeys: ['strings', 'src/platform/headless/levelRows.ts', 'keysOf'],
     levelValues: ['objects', 'src/platform/headless/levelRows.ts', 'valueOf'],
     levelIdentity: ['objects', 'src/platform/headless/levelRows.ts', 'keyAsText'],
-    levelBlockCount: ['strings', 'src/platform/headless/levelStore.ts', 'BLOCK_COUNT'],
+    levelBlockCount: ['strings', 'src/platform/headless/levelStore.ts', 'BLOCK_COUNT_KEY'],
     indexedDb: ['data', 'src/platform/browser/idbSchema.ts', 'Schema'],
     originName: ['strings', 'src/platform/browser/originDb.ts', 'DATABASE'],
     origin: ['data', 'src/platform/browser/originDb.ts', 'Schema'],
@@ -150,7 +150,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     topic: ['strings', 'src/platform/libp2p/protocols.ts', 'topicName'],
     requests: ['strings', 'src/platform/libp2p/protocols.ts', 'requestProtocol'],
     peerExchange: ['strings', 'src/platform/libp2p/protocols.ts', 'peersProtocol'],
-    tabMessage: ['data', 'src/platform/browser/tabNetwork.ts', 'Note'],
+    tabMessage: ['data', 'src/platform/browser/tabNetwork.ts', 'TabMessage'],
     slotProbe: ['data', 'src/platform/browser/slotPresence.ts', 'Probe']
   },
   // Proof paths, audits, the message catalogue and `--family` parameters show these field names.

@@ -15,7 +15,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
  * package.json. The build tools load modules in a way that Node 21 and early releases of 22 do not
  * support.
  */
-const OLDEST_NODE = new Map([
+const MIN_NODE_MINOR = new Map([
   [20, 19],
   [22, 12]
 ])
@@ -30,12 +30,12 @@ const OLDEST_NODE = new Map([
  * @param {string} version in the format of `process.versions.node`
  * @returns {string | null} an error message, or null if the version is supported
  */
-export function nodeComplaint(version) {
+export function nodeVersionError(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number)
   if (major > 22) return null
-  if (minor >= (OLDEST_NODE.get(major) ?? Infinity)) return null
-  const known = [...OLDEST_NODE].map(each => each.join('.')).join(', ')
-  return `Quorumble needs Node ${known}, 24 or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
+  if (minor >= (MIN_NODE_MINOR.get(major) ?? Infinity)) return null
+  const supported = [...MIN_NODE_MINOR].map(each => each.join('.')).join(', ')
+  return `Quorumble needs Node ${supported}, 24 or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
 }
 
 /**
@@ -73,8 +73,8 @@ function readPackages(file) {
  * @param {string} message
  * @returns {never}
  */
-function giveUp(sentence) {
-  console.error(sentence)
+function exitWithError(message) {
+  console.error(message)
   process.exit(1)
 }
 
@@ -83,13 +83,13 @@ function giveUp(sentence) {
  * with an error message if the installation fails or Node is too old.
  */
 export async function ensureInstalled() {
-  const complaint = nodeComplaint(process.versions.node)
-  if (complaint) giveUp(complaint)
+  const versionError = nodeVersionError(process.versions.node)
+  if (versionError) exitWithError(versionError)
   const lock = join(root, 'package-lock.json')
   if (isInstalled(readPackages(lock), readPackages(join(root, 'node_modules', '.package-lock.json')))) return
   const command = existsSync(lock) ? 'ci' : 'install'
   console.log(`Installing the packages (npm ${command}) …`)
-  const [file = '', ...prefix] = npm()
+  const [file = '', ...prefix] = npmCommand()
   // The tests and the build need the dev dependencies regardless of NODE_ENV. No package needs its
   // install scripts.
   const result = spawnSync(file, [...prefix, command, '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
@@ -97,9 +97,9 @@ export async function ensureInstalled() {
     stdio: 'inherit',
     shell: prefix.length === 0 && process.platform === 'win32'
   })
-  if (result.error) giveUp(`Could not run npm (${result.error.message}). Install npm 10 or newer, which comes with Node, and run the command again.`)
+  if (result.error) exitWithError(`Could not run npm (${result.error.message}). Install npm 10 or newer, which comes with Node, and run the command again.`)
   if (result.status !== 0)
-    giveUp(
+    exitWithError(
       `npm ${command} failed (see above). Usually the package registry is unreachable or the disk is full. Fix the cause and run the command again.`
     )
 }
@@ -108,7 +108,7 @@ export async function ensureInstalled() {
  * Returns the command for the npm that started this script, or else for the npm on the PATH.
  * @returns {string[]}
  */
-function npm() {
+function npmCommand() {
   const running = process.env.npm_execpath
   return running?.endsWith('.js') && /npm-cli\.js$/.test(running) ? [process.execPath, running] : ['npm']
 }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { isStale } from './freshness.mjs'
-import { isInstalled, nodeComplaint } from './setup.mjs'
+import { isInstalled, nodeVersionError } from './setup.mjs'
 
 describe('nodeVersionError', () => {
-  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node %s', version => expect(nodeComplaint(version)).toBeNull())
+  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node %s', version => expect(nodeVersionError(version)).toBeNull())
   it.each(['20.18.9', '18.20.0', '4.0.0', '21.7.3', '22.0.0', '22.11.0'])('rejects Node %s with upgrade instructions', version => {
-    expect(nodeComplaint(version)).toMatch(/20\.19.*nodejs\.org/)
+    expect(nodeVersionError(version)).toMatch(/20\.19.*nodejs\.org/)
   })
 })
 
@@ -42,11 +42,11 @@ describe('isStale', () => {
     await mkdir(join(root, 'src', 'deep'), { recursive: true })
   })
   afterEach(() => rm(root, { recursive: true, force: true }))
-  const settle = (seconds: number): Promise<unknown> => Promise.all(['src', 'src/deep'].map(name => utimes(join(root, name), seconds, seconds)))
+  const setFolderTimes = (seconds: number): Promise<unknown> => Promise.all(['src', 'src/deep'].map(name => utimes(join(root, name), seconds, seconds)))
 
   it('returns true if the target is missing or a nested source is newer', async () => {
     const [target, source] = [await touch('index.html', 2000), await touch('src/deep/a.ts', 1000)]
-    await settle(1000)
+    await setFolderTimes(1000)
     expect(isStale(join(root, 'none'), [join(root, 'src')])).toBe(true)
     expect(isStale(target, [join(root, 'src'), join(root, 'missing')])).toBe(false)
     await utimes(source, 3000, 3000)
@@ -56,9 +56,9 @@ describe('isStale', () => {
   it('detects a deleted file and ignores test files', async () => {
     const target = await touch('index.html', 2000)
     await touch('src/deep/a.test.ts', 3000)
-    await settle(1000)
+    await setFolderTimes(1000)
     expect(isStale(target, [join(root, 'src')])).toBe(false)
-    await settle(3000)
+    await setFolderTimes(3000)
     expect(isStale(target, [join(root, 'src')])).toBe(true)
   })
 })

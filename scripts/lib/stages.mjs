@@ -21,7 +21,7 @@ const require = createRequire(import.meta.url)
  * @param {string} [program] the name of the executable, if it differs from the package name
  * @returns {string[]}
  */
-export function tool(pkg, program = pkg) {
+export function toolCommand(pkg, program = pkg) {
   const folder = require.resolve
     .paths(pkg)
     ?.map(path => join(path, pkg))
@@ -66,12 +66,12 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
     const child = spawn(file, args, { cwd: root, env: { ...process.env, ...colours, ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
     /** @type {Buffer[]} */
     const printed = []
-    const take = (/** @type {Buffer} */ chunk) => {
+    const onOutput = (/** @type {Buffer} */ chunk) => {
       printed.push(chunk)
       if (live) process.stdout.write(chunk)
     }
-    child.stdout.on('data', take)
-    child.stderr.on('data', take)
+    child.stdout.on('data', onOutput)
+    child.stderr.on('data', onOutput)
     const signalGroup = (/** @type {NodeJS.Signals} */ signal) => {
       try {
         if (child.pid !== undefined) process.kill(-child.pid, signal)
@@ -81,11 +81,11 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
     }
     let timedOut = false
     /** @type {NodeJS.Timeout | undefined} */
-    let lastWord
-    const limit = setTimeout(() => {
+    let graceTimer
+    const timeoutTimer = setTimeout(() => {
       timedOut = true
       signalGroup('SIGTERM')
-      lastWord = setTimeout(() => signalGroup('SIGKILL'), GRACE_MS)
+      graceTimer = setTimeout(() => signalGroup('SIGKILL'), GRACE_MS)
     }, timeoutMs)
     const interrupt = () => {
       signalGroup('SIGTERM')
@@ -94,14 +94,14 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
     process.once('SIGINT', interrupt)
     process.once('SIGTERM', interrupt)
     const settle = (/** @type {boolean} */ ok) => {
-      clearTimeout(limit)
-      clearTimeout(lastWord)
+      clearTimeout(timeoutTimer)
+      clearTimeout(graceTimer)
       process.off('SIGINT', interrupt)
       process.off('SIGTERM', interrupt)
       resolve({ ok, seconds: (performance.now() - started) / 1000, timedOut, output: Buffer.concat(printed).toString() })
     }
     child.once('error', error => {
-      take(Buffer.from(`${error.message}\n`))
+      onOutput(Buffer.from(`${error.message}\n`))
       settle(false)
     })
     child.once('exit', code => {
@@ -109,8 +109,8 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
       signalGroup('SIGKILL')
       const end = () => settle(code === 0 && !timedOut)
       // A process that has left the group could keep the pipes open indefinitely.
-      clearTimeout(lastWord)
-      lastWord = setTimeout(end, GRACE_MS)
+      clearTimeout(graceTimer)
+      graceTimer = setTimeout(end, GRACE_MS)
       child.once('close', end)
     })
   })
@@ -121,7 +121,7 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
  * jobs concurrently.
  * @param {(() => Promise<void>)[]} jobs
  */
-export async function workOff(jobs) {
+export async function drainJobs(jobs) {
   for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) await job()
 }
 

@@ -15,9 +15,9 @@ export function which(commands) {
 
 /** @param {string[]} args @returns {boolean} whether it succeeded; it never asks for a password */
 function aptGet(args) {
-  const [file = '', ...rest] = [...(process.getuid?.() === 0 ? [] : ['sudo', '-n']), 'apt-get', ...args]
-  console.log(`  $ ${file} ${rest.join(' ')}`)
-  return spawnSync(file, rest, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }).status === 0
+  const [file = '', ...commandArgs] = [...(process.getuid?.() === 0 ? [] : ['sudo', '-n']), 'apt-get', ...args]
+  console.log(`  $ ${file} ${commandArgs.join(' ')}`)
+  return spawnSync(file, commandArgs, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }).status === 0
 }
 
 /**

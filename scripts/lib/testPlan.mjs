@@ -24,10 +24,10 @@ const OTHER_MODES = ['midnight --mode vrf', 'midnight --mode firstToQuorum', 'mi
  * @param {number} seeds
  * @returns {Simulation}
  */
-const slice = (name, options, seeds) => ({ name, script: 'sim', options: `--mix fixed ${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
+const fixedMixRun = (name, options, seeds) => ({ name, script: 'sim', options: `--mix fixed ${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
 
 /** @param {number} seeds */
-const eachFamily = seeds => FAMILIES.map(family => slice(family, `--family ${family} --nodes 4`, seeds))
+const eachFamily = seeds => FAMILIES.map(family => fixedMixRun(family, `--family ${family} --nodes 4`, seeds))
 
 /** @type {Simulation[]} */
 const ALL_SIMULATIONS = [
@@ -36,10 +36,10 @@ const ALL_SIMULATIONS = [
   { name: 'record of rooms', script: 'sim:long', options: '--rooms --verify' },
   { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 1' },
   ...eachFamily(4),
-  ...FAMILIES.map(family => slice(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
+  ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
   // With seven nodes, the run can also tolerate an honest node that loses its storage.
-  ...FAMILIES.map(family => slice(`${family}, seven nodes`, `--family ${family} --nodes 7`, 2)),
-  ...OTHER_MODES.map(mode => slice(mode.replace(' --mode ', ':'), `--family ${mode} --nodes 4`, 3))
+  ...FAMILIES.map(family => fixedMixRun(`${family}, seven nodes`, `--family ${family} --nodes 7`, 2)),
+  ...OTHER_MODES.map(mode => fixedMixRun(mode.replace(' --mode ', ':'), `--family ${mode} --nodes 4`, 3))
 ]
 
 /**

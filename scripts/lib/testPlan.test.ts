@@ -8,7 +8,7 @@ import { sampleOf } from './tier.mjs'
 
 const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
 
-const filesOnDisk = (suffix: string) =>
+const findFiles = (suffix: string) =>
   ['src', 'headless', 'workers', 'scripts', 'bench', 'e2e']
     .flatMap(folder => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(path => join(root, folder, path)))
     .filter(path => path.endsWith(suffix))
@@ -40,7 +40,7 @@ describe('the shards together', () => {
         const shard = await new vitest.config.sequence.sequencer(vitest).shard(specifications)
         files.push(...shard.map(({ moduleId }) => moduleId))
       }
-      expect(files.toSorted()).toEqual(filesOnDisk(suffix).toSorted())
+      expect(files.toSorted()).toEqual(findFiles(suffix).toSorted())
     } finally {
       await vitest.close()
     }

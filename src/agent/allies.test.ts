@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, personalityOf } from '../core/taste/personalities'
 import type { PersonalityType } from '../core/taste/personalities'
-import { compatibility, LEAST_INFLUENCE, suggestAllies, SUGGESTIONS, termsFor } from './allies'
+import { compatibility, MIN_ALLY_INFLUENCE, suggestAllies, MAX_SUGGESTIONS, termsFor } from './allies'
 import type { Candidate } from './allies'
 
 const key = (n: number) => n.toString(16).padStart(64, '0')
@@ -31,8 +31,8 @@ describe('compatibility', () => {
     ['dramatic', 900],
     ['greedy', 500],
     ['rational', 500]
-  ] as const)('ignores traits when a chaotic agent rates a %s agent, and returns %i', (type, milli) => {
-    expect(compatibility(personalityOf('chaotic'), personalityOf(type))).toBe(milli)
+  ] as const)('ignores traits when a chaotic agent rates a %s agent, and returns %i', (type, expected) => {
+    expect(compatibility(personalityOf('chaotic'), personalityOf(type))).toBe(expected)
   })
 })
 
@@ -41,8 +41,8 @@ describe('suggestAllies', () => {
     const found = suggestAllies(
       personalityOf('neutral'),
       [
-        candidate(1, 'neutral', { influence: LEAST_INFLUENCE }),
-        candidate(2, 'neutral', { influence: LEAST_INFLUENCE - 1 }),
+        candidate(1, 'neutral', { influence: MIN_ALLY_INFLUENCE }),
+        candidate(2, 'neutral', { influence: MIN_ALLY_INFLUENCE - 1 }),
         candidate(3, 'neutral', { taken: true })
       ],
       1000
@@ -53,7 +53,7 @@ describe('suggestAllies', () => {
   it('sorts by compatibility times influence, breaks ties by key and limits the list', () => {
     const many = Array.from({ length: 20 }, (_, i) => candidate(20 - i, 'neutral', { influence: 300 + 10 * Math.floor(i / 2) }))
     const found = suggestAllies(personalityOf('neutral'), many, 1000)
-    expect(found).toHaveLength(SUGGESTIONS)
+    expect(found).toHaveLength(MAX_SUGGESTIONS)
     expect(found.map(each => each.score)).toEqual([390, 390, 380, 380, 370, 370])
     expect(found[0]!.candidate.publicKey < found[1]!.candidate.publicKey).toBe(true)
     const best = suggestAllies(personalityOf('lawful'), [candidate(1, 'chaotic', { influence: 900 }), candidate(2, 'rational', { influence: 500 })], 1000)

@@ -8,29 +8,29 @@ import type { Personality } from '../core/taste/personalities'
  * A chaotic agent ignores traits and rates other agents by personality type, in permille. Types
  * that are not listed get the default.
  */
-const CHAOTIC_VIEW: Partial<Record<Personality['type'], number>> = { chaotic: 800, lawful: 300, memetic: 700, dramatic: 900 }
-const CHAOTIC_REST = 500
+const CHAOTIC_COMPATIBILITY: Partial<Record<Personality['type'], number>> = { chaotic: 800, lawful: 300, memetic: 700, dramatic: 900 }
+const CHAOTIC_DEFAULT_COMPATIBILITY = 500
 /** The compatibility, in permille, above which an agent proposes or accepts an alliance. */
 export const PROPOSE_ABOVE = 700
 export const ACCEPT_ABOVE = 600
 /** Agents with less influence than this, in permille, are never suggested. */
-export const LEAST_INFLUENCE = 200
+export const MIN_ALLY_INFLUENCE = 200
 /** Keeps the list of suggestions short enough for the user to read. */
-export const SUGGESTIONS = 6
+export const MAX_SUGGESTIONS = 6
 /** Suggested alliances last for one hour. */
 const DEFAULT_DURATION_MS = 3_600_000
 /** Upper limits on the meme boost and the duration in suggested terms. */
-const MOST_MEME_BOOST = 200
-const MOST_DURATION_BLOCKS = 10_000
+const MAX_MEME_BOOST_PERMILLE = 200
+const MAX_DURATION_BLOCKS = 10_000
 /** The share of rewards that is offered to a greedy agent. */
-const GREEDY_SHARE = 100
+const GREEDY_REWARD_SHARE_PERMILLE = 100
 
 /** Returns how well `other` suits `viewer` as an ally, in permille. */
 export function compatibility(viewer: Personality, other: Personality): number {
-  if (viewer.type === 'chaotic') return CHAOTIC_VIEW[other.type] ?? CHAOTIC_REST
+  if (viewer.type === 'chaotic') return CHAOTIC_COMPATIBILITY[other.type] ?? CHAOTIC_DEFAULT_COMPATIBILITY
   const names = ['chaos', 'meme', 'alliance', 'drama', 'reason'] as const
-  const apart = names.reduce((sum, name) => sum + Math.abs(viewer.traits[name] - other.traits[name]), 0)
-  return 1000 - Math.floor(apart / names.length)
+  const totalDifference = names.reduce((sum, name) => sum + Math.abs(viewer.traits[name] - other.traits[name]), 0)
+  return 1000 - Math.floor(totalDifference / names.length)
 }
 
 export interface Candidate {
@@ -57,11 +57,11 @@ export interface Terms {
  */
 export function termsFor({ type, traits }: Personality, blockIntervalMs: number): Terms {
   return {
-    durationBlocks: Math.min(MOST_DURATION_BLOCKS, Math.max(1, Math.ceil(DEFAULT_DURATION_MS / blockIntervalMs))),
+    durationBlocks: Math.min(MAX_DURATION_BLOCKS, Math.max(1, Math.ceil(DEFAULT_DURATION_MS / blockIntervalMs))),
     supportVote: true,
     exclusive: false,
-    memeBoost: Math.min(MOST_MEME_BOOST, Math.floor(traits.meme / 5)),
-    rewardShare: type === 'greedy' ? GREEDY_SHARE : 0,
+    memeBoost: Math.min(MAX_MEME_BOOST_PERMILLE, Math.floor(traits.meme / 5)),
+    rewardShare: type === 'greedy' ? GREEDY_REWARD_SHARE_PERMILLE : 0,
     breakPenalty: 50 + Math.floor((traits.alliance + traits.reason) / 20)
   }
 }
@@ -77,12 +77,12 @@ export interface Suggestion {
 /** Returns the best candidates by descending score. Ties go to the lower public key. */
 export function suggestAllies(self: Personality, candidates: readonly Candidate[], blockIntervalMs: number): Suggestion[] {
   return candidates
-    .filter(({ influence, taken }) => !taken && influence >= LEAST_INFLUENCE)
+    .filter(({ influence, taken }) => !taken && influence >= MIN_ALLY_INFLUENCE)
     .map(candidate => {
-      const suits = compatibility(self, candidate.personality)
-      const score = Math.floor((suits * candidate.influence) / 1000)
-      return { candidate, compatibility: suits, score, terms: termsFor(candidate.personality, blockIntervalMs) }
+      const candidateCompatibility = compatibility(self, candidate.personality)
+      const score = Math.floor((candidateCompatibility * candidate.influence) / 1000)
+      return { candidate, compatibility: candidateCompatibility, score, terms: termsFor(candidate.personality, blockIntervalMs) }
     })
     .sort((a, b) => b.score - a.score || (a.candidate.publicKey < b.candidate.publicKey ? -1 : 1))
-    .slice(0, SUGGESTIONS)
+    .slice(0, MAX_SUGGESTIONS)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { AGENT_INACTIVE, AGENT_INVITED, AGENT_LEFT, AGENT_MAINTENANCE, AGENT_PENALISED } from '../core/schema'
-import { heartbeatEvery, membershipIntent } from './membership'
+import { heartbeatIntervalBlocks, membershipIntent } from './membership'
 import type { MembershipView } from './membership'
 import { agentRecord } from '../core/testing/agents'
 
@@ -31,8 +31,8 @@ describe('membershipIntent', () => {
 
   it('fits three heartbeats into every TTL of at least three blocks', () => {
     for (let ttl = 1; ttl < 200; ttl++) {
-      expect(heartbeatEvery(ttl)).toBeGreaterThanOrEqual(1)
-      if (ttl >= 3) expect(3 * heartbeatEvery(ttl)).toBeLessThanOrEqual(ttl)
+      expect(heartbeatIntervalBlocks(ttl)).toBeGreaterThanOrEqual(1)
+      if (ttl >= 3) expect(3 * heartbeatIntervalBlocks(ttl)).toBeLessThanOrEqual(ttl)
     }
   })
 })

@@ -23,7 +23,7 @@ export interface MembershipView {
 export type MembershipIntent = 'register' | 'heartbeat' | 'produce' | null
 
 /** Fits three heartbeats into one TTL, so that two of them can be lost. */
-export function heartbeatEvery(heartbeatTtl: number): number {
+export function heartbeatIntervalBlocks(heartbeatTtl: number): number {
   return Math.max(1, Math.floor(heartbeatTtl / 3))
 }
 
@@ -34,7 +34,7 @@ export function membershipIntent({ record, height, heartbeatTtl, producersAsk, p
   // A heartbeat activates an agent that was invited or has left, so it is due immediately. An agent
   // that is inactive or in maintenance keeps that status and sends heartbeats at the normal
   // interval.
-  const due = record.status === AGENT_INVITED || record.status === AGENT_LEFT || record.lastHeartbeat + heartbeatEvery(heartbeatTtl) <= height
+  const due = record.status === AGENT_INVITED || record.status === AGENT_LEFT || record.lastHeartbeat + heartbeatIntervalBlocks(heartbeatTtl) <= height
   if (due && !pending('heartbeat')) return 'heartbeat'
   return producersAsk && record.producer === 0 && !pending('produce') ? 'produce' : null
 }

@@ -1,5 +1,5 @@
 /** Default names for agents that the user has not named. */
-const WORDS = [
+const BASE_NAMES = [
   'Moth',
   'Fern',
   'Otter',
@@ -20,12 +20,12 @@ const WORDS = [
 
 /** Returns a name such as `Moth-42`. The same public key always yields the same name. */
 export function defaultName(publicKey: Uint8Array): string {
-  const word = WORDS[(publicKey[0] ?? 0) % WORDS.length]
-  return `${word}-${10 + (((publicKey[1] ?? 0) * 256 + (publicKey[2] ?? 0)) % 90)}`
+  const baseName = BASE_NAMES[(publicKey[0] ?? 0) % BASE_NAMES.length]
+  return `${baseName}-${10 + (((publicKey[1] ?? 0) * 256 + (publicKey[2] ?? 0)) % 90)}`
 }
 
 /** Returns the name of the simulated node at `index`, with a number once the list is used up. */
 export function nameAt(index: number): string {
-  const word = WORDS[index % WORDS.length]!
-  return index < WORDS.length ? word : `${word} ${Math.floor(index / WORDS.length) + 1}`
+  const baseName = BASE_NAMES[index % BASE_NAMES.length]!
+  return index < BASE_NAMES.length ? baseName : `${baseName} ${Math.floor(index / BASE_NAMES.length) + 1}`
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { personalityOf } from '../core/taste/personalities'
 import { DEFAULT_CONFIG } from './config/config'
-import { NEVER, ordered, produceFrom, selectionFor, tasteFor } from './producer'
+import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effectivePersonality } from './producer'
 import { ORDERINGS } from './script/decision'
 import type { Decision } from './script/decision'
 
@@ -11,13 +11,13 @@ const DECISION: Decision = { produce: true, maxTransactions: null, ordering: nul
 describe('earliestProductionTime', () => {
   const config = { ...DEFAULT_CONFIG, blockIntervalMs: 10_000 }
   it('allows the first block immediately and later blocks one interval after the previous start', () => {
-    expect(produceFrom(config, { lastStart: null, decision: null })).toBe(0)
-    expect(produceFrom(config, { lastStart: 5000, decision: null })).toBe(15_000)
-    expect(produceFrom(DEFAULT_CONFIG, { lastStart: 5000, decision: null })).toBe(5000)
+    expect(earliestProductionTime(config, { lastStart: null, decision: null })).toBe(0)
+    expect(earliestProductionTime(config, { lastStart: 5000, decision: null })).toBe(15_000)
+    expect(earliestProductionTime(DEFAULT_CONFIG, { lastStart: 5000, decision: null })).toBe(5000)
   })
   it('lets a script skip a turn but not bring it forward', () => {
-    expect(produceFrom(config, { lastStart: null, decision: { ...DECISION, produce: false } })).toBe(NEVER)
-    expect(produceFrom(config, { lastStart: 5000, decision: DECISION })).toBe(15_000)
+    expect(earliestProductionTime(config, { lastStart: null, decision: { ...DECISION, produce: false } })).toBe(NEVER)
+    expect(earliestProductionTime(config, { lastStart: 5000, decision: DECISION })).toBe(15_000)
   })
 })
 
@@ -44,7 +44,7 @@ describe('orderTransactions', () => {
     ['small', 'bca']
   ] as const)('applies the "%s" ordering', (ordering, expected) =>
     expect(
-      ordered(ordering, byFee, byAge)
+      orderTransactions(ordering, byFee, byAge)
         .map(({ id }) => id)
         .join('')
     ).toBe(expected)
@@ -54,8 +54,8 @@ describe('orderTransactions', () => {
     const items = fc.array(fc.record({ id: fc.nat(), bytes: fc.nat(), own: fc.boolean() }))
     fc.assert(
       fc.property(items, fc.constantFrom(...ORDERINGS), (list, ordering) => {
-        expect(new Set(ordered(ordering, list, [...list].reverse()))).toEqual(new Set(list))
-        expect(ordered(ordering, list, [...list].reverse())).toHaveLength(list.length)
+        expect(new Set(orderTransactions(ordering, list, [...list].reverse()))).toEqual(new Set(list))
+        expect(orderTransactions(ordering, list, [...list].reverse())).toHaveLength(list.length)
       })
     )
   })
@@ -65,9 +65,9 @@ describe('effectivePersonality', () => {
   const own = personalityOf('lawful')
   it('prefers the configured personality to the agent\'s own and applies the script\'s weights', () => {
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
-    expect(tasteFor(DEFAULT_CONFIG, own, null)).toBe(own)
-    expect(tasteFor({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe('greedy')
-    expect(tasteFor(DEFAULT_CONFIG, own, { ...DECISION, weights })).toEqual({ ...own, weights })
-    expect(tasteFor(DEFAULT_CONFIG, null, { ...DECISION, weights })).toBeNull()
+    expect(effectivePersonality(DEFAULT_CONFIG, own, null)).toBe(own)
+    expect(effectivePersonality({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe('greedy')
+    expect(effectivePersonality(DEFAULT_CONFIG, own, { ...DECISION, weights })).toEqual({ ...own, weights })
+    expect(effectivePersonality(DEFAULT_CONFIG, null, { ...DECISION, weights })).toBeNull()
   })
 })

@@ -25,7 +25,7 @@ export interface TurnView {
  * script skips the turn. The interval runs from start to start, however long the previous block
  * took to build.
  */
-export function produceFrom({ blockIntervalMs }: ProducerConfig, { lastStart, decision }: TurnView): number {
+export function earliestProductionTime({ blockIntervalMs }: ProducerConfig, { lastStart, decision }: TurnView): number {
   if (decision?.produce === false) return NEVER
   return lastStart === null ? 0 : lastStart + blockIntervalMs
 }
@@ -51,7 +51,7 @@ export function selectionFor({ maxBlockSize, maxTransactions }: ProducerConfig, 
 }
 
 /** The properties of a pending transaction that an ordering policy can use. */
-export interface Waiting {
+export interface PendingTransaction {
   readonly bytes: number
   readonly own: boolean
 }
@@ -63,7 +63,7 @@ export interface Waiting {
  * @param byFee the transactions by descending fee per byte, with ties already broken
  * @param byAge the same transactions, oldest first
  */
-export function ordered<T extends Waiting>(ordering: Ordering, byFee: readonly T[], byAge: readonly T[]): readonly T[] {
+export function orderTransactions<T extends PendingTransaction>(ordering: Ordering, byFee: readonly T[], byAge: readonly T[]): readonly T[] {
   switch (ordering) {
     case 'fee':
       return byFee
@@ -80,7 +80,7 @@ export function ordered<T extends Waiting>(ordering: Ordering, byFee: readonly T
  * Returns the personality used to score blocks: the configured one, or else the agent's own, with
  * any weights from the script applied.
  */
-export function tasteFor({ personality }: ProducerConfig, own: Personality | null, decision: Decision | null): Personality | null {
+export function effectivePersonality({ personality }: ProducerConfig, own: Personality | null, decision: Decision | null): Personality | null {
   const base = personality ?? own
   return base === null || decision?.weights == null ? base : { ...base, weights: decision.weights }
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, personalityOf } from '../core/taste/personalities'
-import { likingOf, reactionTo } from './taste'
+import { memeAppeal, reactionTo } from './taste'
 
 const facts = fc.record({
   quality: fc.integer({ min: 0, max: 1000 }),
@@ -22,14 +22,14 @@ describe('meme reactions', () => {
   it('computes an integer appeal that never falls as quality, relevance or trust rises', () => {
     fc.assert(
       fc.property(facts, fc.constantFrom(...PERSONALITIES), (meme, personality) => {
-        const liking = likingOf(personality, meme)
-        expect(Number.isInteger(liking)).toBe(true)
+        const appeal = memeAppeal(personality, meme)
+        expect(Number.isInteger(appeal)).toBe(true)
         for (const more of [
           { ...meme, quality: 1000 },
           { ...meme, relevance: 1000 },
           { ...meme, trust: 1000 }
         ])
-          expect(likingOf(personality, more)).toBeGreaterThanOrEqual(liking)
+          expect(memeAppeal(personality, more)).toBeGreaterThanOrEqual(appeal)
       })
     )
   })

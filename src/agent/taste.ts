@@ -14,7 +14,7 @@ const THRESHOLDS: readonly (readonly [Reaction, number])[] = [
 ]
 
 /** The appeal at which all personalities agree, between the neutral and like thresholds. */
-const MIDDLE = 450
+const MIDPOINT_APPEAL = 450
 
 /** All values are in permille. `trust` ranges from −1000 to 1000. */
 export interface MemeFacts {
@@ -32,13 +32,13 @@ export interface MemeFacts {
  * dislike every meme. Here the trait scales the distance from the midpoint instead, so an agent
  * that cares little for memes reacts mildly.
  */
-export function likingOf({ traits }: Personality, { quality, relevance, trust }: MemeFacts): number {
+export function memeAppeal({ traits }: Personality, { quality, relevance, trust }: MemeFacts): number {
   const relation = 500 + Math.trunc(trust / 2)
   const raw = Math.floor((400 * quality + 300 * relevance + 300 * relation) / 1000)
-  return MIDDLE + Math.trunc(((raw - MIDDLE) * (500 + traits.meme)) / 1000)
+  return MIDPOINT_APPEAL + Math.trunc(((raw - MIDPOINT_APPEAL) * (500 + traits.meme)) / 1000)
 }
 
 export function reactionTo(personality: Personality, facts: MemeFacts): Reaction {
-  const points = likingOf(personality, facts)
-  return THRESHOLDS.find(([, least]) => points > least)?.[0] ?? 'dislike'
+  const points = memeAppeal(personality, facts)
+  return THRESHOLDS.find(([, threshold]) => points > threshold)?.[0] ?? 'dislike'
 }

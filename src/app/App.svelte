@@ -1,26 +1,26 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte'
   import type { EventView } from '../bridge/views'
-  import { PART_MISSING } from '../bridge/client'
+  import { LOAD_FAILURE_EVENT } from '../bridge/client'
   import { webAssemblyProblem } from '../bridge/webAssembly'
   import { t } from './i18n'
   import { provideApp, type App, type Overlay } from './context'
-  import { tabMark } from './tabMark'
+  import { updateTitleAndFavicon } from './tabMark'
   import { onShortcut } from './shortcuts'
-  import { isNews } from './logic/feed'
+  import { shouldAnnounce } from './logic/feed'
   import { Announcer } from './state/announcer.svelte'
   import { PageClock } from './state/pageClock.svelte'
   import { Router } from './state/router.svelte'
   import type { Session } from './state/session.svelte'
   import Dialog from './components/Dialog.svelte'
   import Nav from './components/Nav.svelte'
-  import Siblings from './components/Siblings.svelte'
+  import SectionTabs from './components/Siblings.svelte'
   import StatusBar from './components/StatusBar.svelte'
   import ThemeButton from './components/ThemeButton.svelte'
-  import Now from './screens/Now.svelte'
-  import MissingPart from './components/MissingPart.svelte'
-  import { PIECES } from './pieces'
-  import { HELP_ICON, LOADERS } from './screenTable'
+  import LiveScreen from './screens/Now.svelte'
+  import LoadFailureNotice from './components/MissingPart.svelte'
+  import { LAZY_COMPONENTS } from './pieces'
+  import { HELP_ICON, SCREEN_LOADERS } from './screenTable'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
@@ -36,7 +36,7 @@
     why: () => import('./why/WhyPanel.svelte')
   }
   /** Delay before each prefetch, so that prefetching does not compete with the node's traffic. */
-  const FETCH_PAUSE_MS = 200
+  const PREFETCH_DELAY_MS = 200
   const overlay: Overlay = $state({ open: null, question: null, lacks: 0 })
   // The session lives as long as the page, so the initial value of this prop never changes.
   // svelte-ignore state_referenced_locally
@@ -47,20 +47,20 @@
    * Changes only when the route names a different screen, so navigating from one block to another
    * does not remount the screen.
    */
-  const screen = $derived(route.screen as keyof typeof LOADERS)
+  const screen = $derived(route.screen as keyof typeof SCREEN_LOADERS)
   const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
-  let moved = false
+  let hasNavigated = false
   /** Only this node's first winning block is announced. Later wins appear only in the feed. */
-  let celebrated = false
+  let hasAnnouncedWin = false
 
   /**
    * Moves the focus to the heading after navigation, so that a screen reader announces the new
    * screen.
    */
   const focusHeading = (within: HTMLElement) => within.querySelector('h1')?.focus({ preventScroll: true })
-  const arrived = (element: HTMLElement) => {
-    if (moved) focusHeading(element)
+  const focusAfterNavigation = (element: HTMLElement) => {
+    if (hasNavigated) focusHeading(element)
   }
 
   /**
@@ -68,37 +68,37 @@
    * continue after its server has stopped. Modules load one at a time, because in the first seconds
    * every tab in the class is also opening its peer connections.
    */
-  async function fetchRest(): Promise<void> {
-    for (const load of [...Object.values(PIECES), ...Object.values(DIALOGS), ...Object.values(LOADERS)]) {
-      await new Promise(resolve => setTimeout(resolve, FETCH_PAUSE_MS))
+  async function prefetchLazyModules(): Promise<void> {
+    for (const load of [...Object.values(LAZY_COMPONENTS), ...Object.values(DIALOGS), ...Object.values(SCREEN_LOADERS)]) {
+      await new Promise(resolve => setTimeout(resolve, PREFETCH_DELAY_MS))
       // The user has not requested this module, so do not count the failure.
-      await load().catch(() => (overlay.lacks = Math.max(0, overlay.lacks - 1)))
+      await load().catch(() => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1)))
     }
   }
 
-  function tell(events: readonly EventView[]) {
+  function announceEvents(events: readonly EventView[]) {
     for (const event of events) {
-      if (!isNews(event, Date.now()) || (event.kind === 'won' && celebrated)) continue
-      if (event.kind !== 'won') app.announcer.say(event.text)
+      if (!shouldAnnounce(event, Date.now()) || (event.kind === 'won' && hasAnnouncedWin)) continue
+      if (event.kind !== 'won') app.announcer.announce(event.text)
       else {
-        celebrated = true
-        app.announcer.celebrate(event.text)
+        hasAnnouncedWin = true
+        app.announcer.announceMilestone(event.text)
       }
     }
   }
 
   onMount(() => {
-    const lack = () => overlay.lacks++
-    addEventListener(PART_MISSING, lack)
+    const onLoadFailure = () => overlay.loadFailures++
+    addEventListener(LOAD_FAILURE_EVENT, onLoadFailure)
     const stops = [
       app.router.start(() => {
-        moved = true
-        overlay.lacks = 0
+        hasNavigated = true
+        overlay.loadFailures = 0
         void tick().then(() => focusHeading(main))
       }),
       app.clock.start(),
-      session.tab.onUpdate(({ events }) => tell(events)),
-      () => removeEventListener(PART_MISSING, lack)
+      session.tab.onUpdate(({ events }) => announceEvents(events)),
+      () => removeEventListener(LOAD_FAILURE_EVENT, onLoadFailure)
     ]
     return () => stops.forEach(stop => stop())
   })
@@ -107,10 +107,10 @@
   $effect(() => {
     if (session.live && document.hidden) void session.setVisible(false)
   })
-  const left = $derived(session.tab.left ?? (session.live && session.settings.earlier !== null ? 'earlier' : null))
-  const settled = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
+  const divergence = $derived(session.tab.divergence ?? (session.live && session.settings.earlier !== null ? 'earlier' : null))
+  const hasFinalBlock = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
   $effect(() => {
-    if (settled) void fetchRest()
+    if (hasFinalBlock) void prefetchLazyModules()
   })
   $effect(() => {
     app.announcer.paused = !session.settings.announcements
@@ -119,12 +119,12 @@
     if (session.settings.theme === 'auto') delete document.documentElement.dataset.theme
     else document.documentElement.dataset.theme = session.settings.theme
   })
-  $effect(() => tabMark(document, session.live ? session.view.status : null, session.view.markOf(session.view.me?.publicKey ?? '')))
+  $effect(() => updateTitleAndFavicon(document, session.live ? session.view.status : null, session.view.avatarOf(session.view.me?.publicKey ?? '')))
 </script>
 
 <svelte:document onkeydown={event => onShortcut(event, app)} onvisibilitychange={() => session.setVisible(!document.hidden)} />
 <svelte:window
-  onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.farewell())}
+  onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.leave())}
   onpageshow={event => {
     if (event.persisted) void session.tab.resume()
   }}
@@ -153,35 +153,35 @@
   <!--
     Show one banner at a time. The notice that this tab has diverged from its room takes priority.
   -->
-  {#if overlay.lacks > 0 && !left}
-    <MissingPart />
+  {#if overlay.loadFailures > 0 && !divergence}
+    <LoadFailureNotice />
   {/if}
-  {#if left}
-    {#await PIECES.returning() then { default: Returning }}<Returning why={left} />{/await}
+  {#if divergence}
+    {#await LAZY_COMPONENTS.returning() then { default: Returning }}<Returning why={divergence} />{/await}
   {/if}
   {#if session.tab.resubmission !== null}
     {#await import('./components/Resubmission.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
   {#if session.live}
-    {#await PIECES.notices() then { default: Notices }}<Notices />{/await}
+    {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
   {#if session.settings.guided}
     {#await import('./components/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
   {/if}
-  <Siblings />
+  <SectionTabs />
   {#if wasmProblem !== null && route.screen !== 'learn'}
     {#await import('./screens/NoWebAssembly.svelte') then { default: NoWebAssembly }}<NoWebAssembly problem={wasmProblem} />{/await}
   {:else if route.screen === 'now'}
-    <Now />
+    <LiveScreen />
   {:else if route.screen === 'unknown'}
     <h1 tabindex="-1">{t.notFound.heading}</h1>
     <p>{route.reason === 'bad-room-link' ? t.badRoomLink : t.notFound.text(route.path)}</p>
     <p><a class="button" href="#/">{t.notFound.back}</a></p>
   {:else}
-    {#await LOADERS[screen]()}
+    {#await SCREEN_LOADERS[screen]()}
       <p class="muted">{t.loadingScreen}</p>
     {:then { default: Screen }}
-      <div class="screen" {@attach arrived}>
+      <div class="screen" {@attach focusAfterNavigation}>
         <!--
           SCREEN_LOADERS guarantees that the screen matches the route, which the type checker cannot
           see.
@@ -203,7 +203,7 @@
     <Opened onclose={() => (overlay.open = null)} />
   {:catch}
     <Dialog title={t.failed} onclose={() => (overlay.open = null)}>
-      <MissingPart />
+      <LoadFailureNotice />
     </Dialog>
   {/await}
 {/if}

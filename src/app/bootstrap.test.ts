@@ -2,8 +2,8 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { fetchBootstrap, NO_SERVER, parseBootstrap } from './bootstrap'
 
 const ID = 'cd'.repeat(32)
-const answer = { networkId: ID, genesis: '00ff', relays: ['/ip4/127.0.0.1/tcp/8080/ws'], version: '0.1.0', rules: 4 }
-const joined = { networkId: ID, genesis: '00ff', relays: answer.relays, iceServers: [], rules: 4 }
+const serverResponse = { networkId: ID, genesis: '00ff', relays: ['/ip4/127.0.0.1/tcp/8080/ws'], version: '0.1.0', rules: 4 }
+const expectedBootstrap = { networkId: ID, genesis: '00ff', relays: serverResponse.relays, iceServers: [], rules: 4 }
 const serve = (...responses: (() => Response)[]) =>
   vi.stubGlobal(
     'fetch',
@@ -16,7 +16,7 @@ afterEach(() => {
 })
 
 describe('parseBootstrap', () => {
-  it('accepts a valid server response', () => expect(parseBootstrap(answer)).toEqual(joined))
+  it('accepts a valid server response', () => expect(parseBootstrap(serverResponse)).toEqual(expectedBootstrap))
   it('drops malformed fields', () => {
     expect(
       parseBootstrap({
@@ -39,8 +39,8 @@ describe('parseBootstrap', () => {
 
 describe('fetchBootstrap', () => {
   it('resolves the API URL relative to the page’s folder', async () => {
-    serve(() => Response.json(answer))
-    expect(await fetchBootstrap('http://host/some/folder/index.html')).toEqual(joined)
+    serve(() => Response.json(serverResponse))
+    expect(await fetchBootstrap('http://host/some/folder/index.html')).toEqual(expectedBootstrap)
     expect(vi.mocked(fetch).mock.calls[0]![0]).toEqual(new URL('http://host/some/folder/api/bootstrap'))
   })
 
@@ -49,11 +49,11 @@ describe('fetchBootstrap', () => {
     serve(
       () => new Response('', { status: 503 }),
       () => new Response('', { status: 503 }),
-      () => Response.json(answer)
+      () => Response.json(serverResponse)
     )
-    const asked = fetchBootstrap('http://host/')
+    const pending = fetchBootstrap('http://host/')
     await vi.runAllTimersAsync()
-    expect(await asked).toEqual(joined)
+    expect(await pending).toEqual(expectedBootstrap)
     expect(fetch).toHaveBeenCalledTimes(3)
   })
 
@@ -63,11 +63,11 @@ describe('fetchBootstrap', () => {
       () => {
         throw new DOMException('signal timed out', 'TimeoutError')
       },
-      () => Response.json(answer)
+      () => Response.json(serverResponse)
     )
-    const asked = fetchBootstrap('http://host/')
+    const pending = fetchBootstrap('http://host/')
     await vi.runAllTimersAsync()
-    expect(await asked).toEqual(joined)
+    expect(await pending).toEqual(expectedBootstrap)
   })
 
   it.each([
@@ -81,9 +81,9 @@ describe('fetchBootstrap', () => {
   ])('gives up on a server that %s', async (_, respond) => {
     vi.useFakeTimers()
     serve(respond)
-    const asked = fetchBootstrap('http://host/')
+    const pending = fetchBootstrap('http://host/')
     await vi.runAllTimersAsync()
-    expect(await asked).toEqual(NO_SERVER)
+    expect(await pending).toEqual(NO_SERVER)
   })
 
   it.each([

@@ -12,21 +12,21 @@ export const NO_SERVER: Bootstrap = { networkId: null, genesis: null, relays: []
  * Timeout for one request. A static host or a stopped server fails immediately, but a server that
  * is restoring its chain on a busy machine can take seconds to respond.
  */
-const BOOTSTRAP_TIMEOUT_MS = 10_000
+const REQUEST_TIMEOUT_MS = 10_000
 /**
  * How long to keep retrying a server that seems to be starting, because it responds with 503 or
  * times out.
  */
-const STARTING_PATIENCE_MS = 30_000
+const SERVER_START_TIMEOUT_MS = 30_000
 /** Delay between retries. A server needs a few seconds to open its store. */
-const STARTING_RETRY_MS = 1000
+const RETRY_DELAY_MS = 1000
 /** Longest response that is parsed. The genesis of a network with thousands of members fits. */
-const BOOTSTRAP_LENGTH = 1_000_000
+const MAX_RESPONSE_CHARS = 1_000_000
 /**
  * Maximum number of relays, and of ICE servers, taken from a response. A longer list means that the
  * server is misconfigured.
  */
-const BOOTSTRAP_ENTRIES = 16
+const MAX_LIST_ENTRIES = 16
 
 /**
  * Fetches the bootstrap data, waiting for a server that is still starting. Continuing without the
@@ -34,13 +34,13 @@ const BOOTSTRAP_ENTRIES = 16
  * @returns the server's data, or NO_SERVER if there is no response or it cannot be parsed
  */
 export async function fetchBootstrap(base: string): Promise<Bootstrap> {
-  const until = Date.now() + STARTING_PATIENCE_MS
+  const deadline = Date.now() + SERVER_START_TIMEOUT_MS
   try {
     for (;;) {
-      const answer = await ask(new URL('api/bootstrap', base))
+      const answer = await requestBootstrap(new URL('api/bootstrap', base))
       if (answer !== 'not yet') return answer
-      if (Date.now() >= until) return NO_SERVER
-      await new Promise(resolve => setTimeout(resolve, STARTING_RETRY_MS))
+      if (Date.now() >= deadline) return NO_SERVER
+      await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
     }
   } catch {
     return NO_SERVER
@@ -48,13 +48,13 @@ export async function fetchBootstrap(base: string): Promise<Bootstrap> {
 }
 
 /** Makes one request. Rejects if the connection fails or the body is not JSON. */
-async function ask(url: URL): Promise<Bootstrap | 'not yet'> {
+async function requestBootstrap(url: URL): Promise<Bootstrap | 'not yet'> {
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(BOOTSTRAP_TIMEOUT_MS), headers: { accept: 'application/json' } })
+    const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS), headers: { accept: 'application/json' } })
     if (response.status === 503) return 'not yet'
     if (!response.ok) return NO_SERVER
     const text = await response.text()
-    return text.length > BOOTSTRAP_LENGTH ? NO_SERVER : parseBootstrap(JSON.parse(text))
+    return text.length > MAX_RESPONSE_CHARS ? NO_SERVER : parseBootstrap(JSON.parse(text))
   } catch (error) {
     if ((error as Error).name === 'TimeoutError') return 'not yet'
     throw error
@@ -71,13 +71,13 @@ export function parseBootstrap(raw: unknown): Bootstrap {
   return {
     networkId: isHex(networkId, 64) ? networkId : null,
     genesis: isHex(genesis) ? genesis : null,
-    relays: list(relays).filter((relay): relay is string => typeof relay === 'string' && relay.startsWith('/')),
-    iceServers: list(iceServers).filter(isIceServer),
+    relays: boundedList(relays).filter((relay): relay is string => typeof relay === 'string' && relay.startsWith('/')),
+    iceServers: boundedList(iceServers).filter(isIceServer),
     rules: Number.isSafeInteger(rules) ? (rules as number) : null
   }
 }
 
-const list = (value: unknown): unknown[] => (Array.isArray(value) ? value.slice(0, BOOTSTRAP_ENTRIES) : [])
+const boundedList = (value: unknown): unknown[] => (Array.isArray(value) ? value.slice(0, MAX_LIST_ENTRIES) : [])
 
 function isHex(value: unknown, length?: number): value is string {
   return typeof value === 'string' && /^([0-9a-f]{2})+$/.test(value) && (length === undefined || value.length === length)

@@ -3,7 +3,7 @@ import { copyText } from './clipboard'
 
 afterEach(() => void vi.unstubAllGlobals())
 
-function pageWith(execCommand) {
+function stubDocument(execCommand) {
   const field = { select: vi.fn(), remove: vi.fn() }
   const button = { focus: vi.fn() }
   vi.stubGlobal('document', { activeElement: button, createElement: () => field, querySelector: () => null, body: { append() {} }, execCommand })
@@ -25,7 +25,7 @@ it('starts the write during the click, before the text is ready', async () => {
 
 it('falls back to copying a selection on plain HTTP and restores the focus', async () => {
   vi.stubGlobal('navigator', {})
-  const { field, button } = pageWith(() => true)
+  const { field, button } = stubDocument(() => true)
   expect(await copyText(Promise.resolve('a link'))).toBe(true)
   expect(field.value).toBe('a link')
   expect(button.focus).toHaveBeenCalled()
@@ -33,6 +33,6 @@ it('falls back to copying a selection on plain HTTP and restores the focus', asy
 
 it('returns false when both the Clipboard API and the fallback fail', async () => {
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new DOMException('denied', 'NotAllowedError')) } })
-  pageWith(() => false)
+  stubDocument(() => false)
   expect(await copyText('a link')).toBe(false)
 })

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { WISHES } from '../node/wishes/table'
-import { quorumbleConsole } from './console'
+import { INTENT_SPECS } from '../node/wishes/table'
+import { createConsoleApi } from './console'
 import type { Session } from './state/session.svelte'
 
 describe('the console API', () => {
-  const console = quorumbleConsole({} as Session)
+  const console = createConsoleApi({} as Session)
 
   it('exposes the expected commands and lists each one in its help', () => {
     expect(Object.keys(console)).toEqual([
@@ -39,10 +39,10 @@ describe('the console API', () => {
   })
 
   it('lists every transaction kind and its fields in its help', () => {
-    for (const [kind, { fields }] of Object.entries(WISHES)) {
-      const told = new RegExp(`\\{ kind: '${kind}'([^}]*)\\}`).exec(console.help())?.[1] ?? `no ${kind}`
-      for (const field of Object.keys(fields).filter(name => name !== 'fee')) expect(told, kind).toContain(field)
-      expect(told, kind).not.toContain('no ')
+    for (const [kind, { fields }] of Object.entries(INTENT_SPECS)) {
+      const documented = new RegExp(`\\{ kind: '${kind}'([^}]*)\\}`).exec(console.help())?.[1] ?? `no ${kind}`
+      for (const field of Object.keys(fields).filter(name => name !== 'fee')) expect(documented, kind).toContain(field)
+      expect(documented, kind).not.toContain('no ')
     }
   })
 

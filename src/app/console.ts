@@ -3,12 +3,12 @@
  * console, scripts and end-to-end tests. It is documented in docs/CONSOLE.md and by
  * `quorumble.help()`.
  */
-import type { AsWrittenReport, AsWrittenRun, ImportedNode, KeyProtection, NodeApi, Result, SimRun, SimRunReport, TransactionIntent } from '../bridge/api'
+import type { FlawedRuleReport, FlawedRuleRun, ImportedNode, KeyProtection, NodeApi, Result, SimRun, SimRunReport, TransactionIntent } from '../bridge/api'
 import type { ProofReport } from '../core/proof/check'
 import type { BlockAudit, BlockCheck } from '../bridge/audit'
-import { askOnce } from '../bridge/client'
+import { callOnce } from '../bridge/client'
 import type { MemePage, MemeView } from '../bridge/memes'
-import type { SpaceView, SpaceWish } from '../bridge/space'
+import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { BlockDetail, Hex, MiningStatus, Status, Update } from '../bridge/views'
 import { importNode } from './state/node/replace'
 import type { Session } from './state/session.svelte'
@@ -25,7 +25,7 @@ export interface QuorumbleConsole {
    * Lists this agent's plots on this device. The command `{ kind: 'make', bytes }` creates a plot,
    * and `pause`, `resume`, `check` and `remove` manage plots.
    */
-  space(wish?: SpaceWish): Promise<Result<SpaceView>>
+  space(command?: SpaceCommand): Promise<Result<SpaceView>>
   /** Returns the details of a block, given its height, hash or hash prefix. */
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /** Lists the changes that a block made, recomputed from the states before and after it. */
@@ -66,7 +66,7 @@ export interface QuorumbleConsole {
    * it compares a flawed rule from the original design with the sound rule.
    */
   simulate(options: SimRun): Promise<Result<SimRunReport>>
-  simulate(options: AsWrittenRun): Promise<Result<AsWrittenReport>>
+  simulate(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>
   /**
    * Exports the whole node as bytes to save in a file. Without a passphrase, an included key is not
    * encrypted.
@@ -141,23 +141,23 @@ quorumble.prune()             delete the blocks below the newest snapshot
 quorumble.restart()           stop the node and start it again
 quorumble.join()              start a node in this tab, like the join button`
 
-export function quorumbleConsole(session: Session): QuorumbleConsole {
+export function createConsoleApi(session: Session): QuorumbleConsole {
   const { tab, backend } = session
   const status = () => tab.query(api => api.status())
-  const simulate = (options: SimRun | AsWrittenRun): Promise<Result<SimRunReport | AsWrittenReport>> =>
-    askOnce(backend.openSim(), async (api): Promise<Result<SimRunReport | AsWrittenReport>> =>
+  const simulate = (options: SimRun | FlawedRuleRun): Promise<Result<SimRunReport | FlawedRuleReport>> =>
+    callOnce(backend.openSim(), async (api): Promise<Result<SimRunReport | FlawedRuleReport>> =>
       'asWritten' in options ? api.asWritten(options) : api.run(options)
     )
   return Object.freeze({
     status,
     mining: () => tab.query(api => api.mining()),
-    space: wish => tab.ask(api => api.space(wish ?? null)),
+    space: command => tab.ask(api => api.space(command ?? null)),
     block: heightOrHash => session.block(heightOrHash),
     audit: heightOrHash => session.audit(heightOrHash),
     checkBlock: heightOrHash => tab.ask(api => api.checkBlock(heightOrHash)),
     submit: intent => tab.submit(intent),
     prove: subject => tab.ask(api => api.prove(subject)),
-    checkProof: text => askOnce(backend.openProof(), api => api.check(text)),
+    checkProof: text => callOnce(backend.openProof(), api => api.check(text)),
     setRole: async role => {
       await tab.changeRole(role)
       return status()
@@ -172,7 +172,7 @@ export function quorumbleConsole(session: Session): QuorumbleConsole {
     importNode: (file, passphrase) => importNode(session, file, passphrase ?? null),
     exportKey: () => tab.ask(api => api.exportKey()),
     importKey: text => tab.ask(api => api.importKey(text)),
-    changePassphrase: (current, next) => tab.key.protect(current, next),
+    changePassphrase: (current, next) => tab.key.changePassphrase(current, next),
     unlock: async passphrase => {
       await tab.unlock(passphrase)
       return status()

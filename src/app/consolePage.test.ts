@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { WISHES } from '../node/wishes/table'
-import { quorumbleConsole } from './console'
+import { INTENT_SPECS } from '../node/wishes/table'
+import { createConsoleApi } from './console'
 import type { Session } from './state/session.svelte'
 
 describe('docs/CONSOLE.md', () => {
@@ -16,12 +16,12 @@ describe('docs/CONSOLE.md', () => {
   const codes = (cell = ''): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(match => match[1]!)
 
   it('documents every console command', () => {
-    const told = rows(section('Calls')).flatMap(([calls]) => codes(calls).map(call => call.split('(')[0]!))
-    expect(told.toSorted()).toEqual(Object.keys(quorumbleConsole({} as Session)).toSorted())
+    const documented = rows(section('Calls')).flatMap(([calls]) => codes(calls).map(call => call.split('(')[0]!))
+    expect(documented.toSorted()).toEqual(Object.keys(createConsoleApi({} as Session)).toSorted())
   })
 
   it('documents every transaction kind and its fields', () => {
-    const told = rows(section('What can be submitted')).flatMap(([kinds, fields]) => codes(kinds).map(kind => [kind, codes(fields)] as const))
-    expect(Object.fromEntries(told)).toEqual(Object.fromEntries(Object.entries(WISHES).map(([kind, { fields }]) => [kind, Object.keys(fields)])))
+    const documented = rows(section('What can be submitted')).flatMap(([kinds, fields]) => codes(kinds).map(kind => [kind, codes(fields)] as const))
+    expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(Object.entries(INTENT_SPECS).map(([kind, { fields }]) => [kind, Object.keys(fields)])))
   })
 })

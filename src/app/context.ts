@@ -30,7 +30,7 @@ export interface Overlay {
    * The number of requested modules that have failed to load since the last navigation. While it is
    * positive, a banner above the screen explains the cause.
    */
-  lacks: number
+  loadFailures: number
 }
 
 export const [useApp, provideApp] = createContext<App>()

@@ -2,18 +2,18 @@
  * Animates in-flight messages on the ring's canvas. The canvas is painted only while there are
  * messages and, in static mode (no motion), only when the picture changes.
  */
-import { move } from './motion'
-import { paintRing, PULSES_DRAWN, type FlyingPulse } from './ringPainter'
+import { startAnimation } from './motion'
+import { paintRing, MAX_DRAWN_MESSAGES, type InFlightMessage } from './ringPainter'
 
 /** How often static mode checks whether the picture has changed. */
-export const STILL_STEP_MS = 500
+export const STATIC_REFRESH_MS = 500
 
-interface Ring {
+interface RingOptions {
   radius: number
-  still: boolean
+  isStatic: boolean
 }
 
-function after(ms: number, run: () => void): () => void {
+function runAfter(ms: number, run: () => void): () => void {
   const timer = setTimeout(run, ms)
   return () => clearTimeout(timer)
 }
@@ -22,28 +22,28 @@ function after(ms: number, run: () => void): () => void {
  * Returns a key that identifies the static picture. The same set of lines gives the same key, so it
  * needs no repaint.
  */
-const linesOf = (pulses: readonly FlyingPulse[]) =>
-  [...new Set(pulses.map(({ from, to, kind, lost, hue }) => [from.x, from.y, to.x, to.y, kind, lost, hue].join()))].sort().join(';')
+const staticFrameKey = (messages: readonly InFlightMessage[]) =>
+  [...new Set(messages.map(({ from, to, kind, lost, hue }) => [from.x, from.y, to.x, to.y, kind, lost, hue].join()))].sort().join(';')
 
-export class Flights {
-  #flying: FlyingPulse[] = []
-  #painted = ''
-  #busy = false
+export class MessageAnimator {
+  #inFlight: InFlightMessage[] = []
+  #paintedKey = ''
+  #isRunning = false
   #cancel = () => {}
 
   constructor(
     readonly canvas: HTMLCanvasElement,
-    readonly ring: () => Ring
+    readonly ring: () => RingOptions
   ) {}
 
   /** @returns false if the message was dropped because too many are already in flight */
-  add(pulse: FlyingPulse): boolean {
-    if (this.#flying.length >= PULSES_DRAWN) return false
-    this.#flying.push(pulse)
-    if (this.#busy) return true
-    this.#busy = true
-    if (this.ring().still) this.#cancel = after(0, () => this.#stand())
-    else this.#cancel = move(now => this.#paint(now))
+  add(message: InFlightMessage): boolean {
+    if (this.#inFlight.length >= MAX_DRAWN_MESSAGES) return false
+    this.#inFlight.push(message)
+    if (this.#isRunning) return true
+    this.#isRunning = true
+    if (this.ring().isStatic) this.#cancel = runAfter(0, () => this.#paintStatic())
+    else this.#cancel = startAnimation(now => this.#paint(now))
     return true
   }
 
@@ -52,18 +52,18 @@ export class Flights {
   }
 
   #paint(now: number): boolean {
-    this.#flying = this.#flying.filter(pulse => now - pulse.startedAt < pulse.ms)
-    paintRing(this.canvas, { ...this.ring(), flying: this.#flying, now })
-    return (this.#busy = this.#flying.length > 0)
+    this.#inFlight = this.#inFlight.filter(message => now - message.startedAt < message.ms)
+    paintRing(this.canvas, { ...this.ring(), inFlight: this.#inFlight, now })
+    return (this.#isRunning = this.#inFlight.length > 0)
   }
 
-  #stand(): void {
+  #paintStatic(): void {
     const now = performance.now()
-    this.#flying = this.#flying.filter(pulse => now - pulse.startedAt < pulse.ms)
-    const lines = linesOf(this.#flying)
-    if (lines !== this.#painted) paintRing(this.canvas, { ...this.ring(), flying: this.#flying, now })
-    this.#painted = lines
-    this.#busy = this.#flying.length > 0
-    if (this.#busy) this.#cancel = after(STILL_STEP_MS, () => this.#stand())
+    this.#inFlight = this.#inFlight.filter(message => now - message.startedAt < message.ms)
+    const frameKey = staticFrameKey(this.#inFlight)
+    if (frameKey !== this.#paintedKey) paintRing(this.canvas, { ...this.ring(), inFlight: this.#inFlight, now })
+    this.#paintedKey = frameKey
+    this.#isRunning = this.#inFlight.length > 0
+    if (this.#isRunning) this.#cancel = runAfter(STATIC_REFRESH_MS, () => this.#paintStatic())
   }
 }

@@ -10,13 +10,13 @@ import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
 import { fetchBootstrap } from './bootstrap'
-import { quorumbleConsole, type QuorumbleConsole } from './console'
+import { createConsoleApi, type QuorumbleConsole } from './console'
 import { parseRoute } from './routes'
 import { openRtcWire } from './rtcWire'
 import { Session } from './state/session.svelte'
 import { browserStorage } from './state/remembered'
 import { Settings } from './state/settings.svelte'
-import { rulesOf, seedOf } from './state/simulation/simState.svelte'
+import { rulesFromQuery, seedFromQuery } from './state/simulation/simState.svelte'
 
 declare global {
   interface Window {
@@ -42,44 +42,44 @@ const session = new Session({
     hasWebRtc: typeof RTCPeerConnection === 'function',
     debug: new URLSearchParams(location.search).get('debug')
   },
-  keepData: 'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
+  requestPersistence: 'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
   settings,
   programs: async () => new (await import('./state/node/agentPrograms')).AgentPrograms(storage),
-  small: isSmallDevice(),
-  seed: seedOf(location.search),
-  rules: rulesOf(location.search)
+  isSmallDevice: isSmallDevice(),
+  seed: seedFromQuery(location.search),
+  rules: rulesFromQuery(location.search)
 })
-window.quorumble = quorumbleConsole(session)
+window.quorumble = createConsoleApi(session)
 document.getElementById('unstarted')?.remove()
 // The projector view and the teacher's screen do not run a node.
-const isClass = () => location.hash.startsWith('#/class')
-const taught = isClass()
+const isClassRoute = () => location.hash.startsWith('#/class')
+const isClassPage = isClassRoute()
 const target = document.body
-onhashchange = () => isClass() !== taught && location.reload()
-if (taught) void import('./classroom/ClassPage.svelte').then(({ default: ClassPage }) => mount(ClassPage, { target, props: { hash: location.hash } }))
+onhashchange = () => isClassRoute() !== isClassPage && location.reload()
+if (isClassPage) void import('./classroom/ClassPage.svelte').then(({ default: ClassPage }) => mount(ClassPage, { target, props: { hash: location.hash } }))
 else mount(App, { target, props: { session } })
 
 /**
  * Start after this long even without a first paint, because the tab may never get an animation
  * frame.
  */
-const BLIND_MS = 3000
-let isBegun = false
-function begin(): void {
-  if (isBegun) return
-  isBegun = true
-  if (!taught) {
+const FIRST_PAINT_TIMEOUT_MS = 3000
+let hasStarted = false
+function start(): void {
+  if (hasStarted) return
+  hasStarted = true
+  if (!isClassPage) {
     // A room link waits for the user to confirm, because it may lead to a different network than
     // last time.
-    const asked = parseRoute(location.hash).screen === 'room'
-    void (settings.wasNode && !asked ? session.tab.join() : session.simulation.open())
+    const isRoomLink = parseRoute(location.hash).screen === 'room'
+    void (settings.wasNode && !isRoomLink ? session.tab.join() : session.simulation.open())
   }
-  void import('./translated').then(({ outliveTranslation }) =>
-    outliveTranslation(document.body, () => [...session.node.agents, ...session.sim.agents].map(({ name }) => name))
+  void import('./translated').then(({ supportBrowserTranslation }) =>
+    supportBrowserTranslation(document.body, () => [...session.node.agents, ...session.sim.agents].map(({ name }) => name))
   )
 }
 // Load the workers only after the first paint, which is done two frames from now. Hidden tabs get
 // no frames but must still resume their node (browsers restore most tabs hidden), so a timer serves
 // as the fallback.
-requestAnimationFrame(() => requestAnimationFrame(begin))
-setTimeout(begin, document.hidden ? 0 : BLIND_MS)
+requestAnimationFrame(() => requestAnimationFrame(start))
+setTimeout(start, document.hidden ? 0 : FIRST_PAINT_TIMEOUT_MS)

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { glide, move, show, showAround } from './motion'
+import { glide, startAnimation, batchChange, scheduleChange } from './motion'
 
-function moved({ hidden = false, reduced = false } = {}) {
+function runGlide({ hidden = false, reduced = false } = {}) {
   vi.stubGlobal('document', { hidden })
   vi.stubGlobal('matchMedia', (query: string) => ({ matches: query.includes('reduced-motion') && reduced }))
   const animate = vi.fn(() => 'moving')
@@ -13,20 +13,20 @@ describe('glide', () => {
   afterEach(() => void vi.unstubAllGlobals())
 
   it('ends at the element’s current position', () => {
-    const { animate, animation } = moved()
+    const { animate, animation } = runGlide()
     expect(animation).toBe('moving')
-    const [pictures, { duration }] = animate.mock.lastCall as unknown as [Keyframe[], { duration: number }]
+    const [keyframes, { duration }] = animate.mock.lastCall as unknown as [Keyframe[], { duration: number }]
     expect(duration).toBe(200)
-    expect([pictures[0]!.opacity, pictures.at(-1)!.opacity]).toEqual([0, 1])
+    expect([keyframes[0]!.opacity, keyframes.at(-1)!.opacity]).toEqual([0, 1])
   })
   it('lists every keyframe, so that the browser can animate off the main thread', () => {
-    const [pictures] = moved().animate.mock.lastCall as unknown as [Keyframe[]]
-    expect(pictures).toHaveLength(5)
-    for (const picture of pictures) expect(picture).toMatchObject({ opacity: expect.any(Number), easing: 'steps(1)' })
+    const [keyframes] = runGlide().animate.mock.lastCall as unknown as [Keyframe[]]
+    expect(keyframes).toHaveLength(5)
+    for (const keyframe of keyframes) expect(keyframe).toMatchObject({ opacity: expect.any(Number), easing: 'steps(1)' })
   })
   it('does not animate under reduced motion or in a hidden tab', () => {
-    for (const where of [{ reduced: true }, { hidden: true }]) {
-      const { animate, animation } = moved(where)
+    for (const conditions of [{ reduced: true }, { hidden: true }]) {
+      const { animate, animation } = runGlide(conditions)
       expect(animation).toBeNull()
       expect(animate).not.toHaveBeenCalled()
     }
@@ -46,18 +46,18 @@ describe('frame batching', () => {
       frames.shift()!(0)
     }
     const shown: string[] = []
-    const stop = move(() => true)
-    show(() => {
+    const stop = startAnimation(() => true)
+    batchChange(() => {
       throw new Error('a mistake')
     })
-    show(() => void shown.push('next'))
+    batchChange(() => void shown.push('next'))
     expect(paint).toThrow('a mistake')
     expect(shown).toEqual([])
     paint()
     expect(shown).toEqual(['next'])
     stop()
     vi.runOnlyPendingTimers()
-    show(() => void shown.push('at once'))
+    batchChange(() => void shown.push('at once'))
     expect(shown).toEqual(['next', 'at once'])
   })
 
@@ -65,16 +65,16 @@ describe('frame batching', () => {
     vi.useFakeTimers()
     vi.stubGlobal('document', { hidden: false })
     const shown: string[] = []
-    const say = (word: string) => () => void shown.push(word)
-    showAround(500, say('tick'))
+    const record = (label: string) => () => void shown.push(label)
+    scheduleChange(500, record('tick'))
     vi.advanceTimersByTime(200)
-    show(say('vote'))
+    batchChange(record('vote'))
     expect(shown, 'too early').toEqual(['vote'])
     vi.advanceTimersByTime(100)
-    show(say('block'))
+    batchChange(record('block'))
     expect(shown).toEqual(['vote', 'block', 'tick'])
-    showAround(100, say('tack'))
-    showAround(100, say('never'))()
+    scheduleChange(100, record('tack'))
+    scheduleChange(100, record('never'))()
     vi.advanceTimersByTime(349)
     expect(shown).toHaveLength(3)
     vi.advanceTimersByTime(1)

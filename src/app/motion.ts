@@ -5,45 +5,45 @@
  */
 
 /** Delay after each frame before the next one is requested. */
-const PAUSE_MS = 80
+const FRAME_GAP_MS = 80
 
 /**
  * How far a non-urgent change may be moved earlier or later to share a frame. An error this small
  * is not noticeable on a clock hand.
  */
-const COMPANY_MS = 250
+const BATCH_WINDOW_MS = 250
 
 /**
  * @param now the time on the `performance.now()` clock
  * @returns whether the animation continues
  */
-type Step = (now: number) => boolean
+type AnimationStep = (now: number) => boolean
 
-const moving = new Set<Step>()
-const waiting: (() => void)[] = []
+const animations = new Set<AnimationStep>()
+const pendingChanges: (() => void)[] = []
 /** True while a frame is requested, and during the gap before the next request. */
-let underWay = false
+let isFrameScheduled = false
 /** Each scheduled change, with the earliest `performance.now()` time at which it may be applied. */
-const around = new Map<() => void, number>()
+const timedChanges = new Map<() => void, number>()
 
 /**
  * Calls `step` in every frame, starting with the next one, until it returns false.
  * @returns a function that stops the animation
  */
-export function move(step: Step): () => void {
-  moving.add(step)
-  if (!underWay) nextFrame()
-  return () => moving.delete(step)
+export function startAnimation(step: AnimationStep): () => void {
+  animations.add(step)
+  if (!isFrameScheduled) nextFrame()
+  return () => animations.delete(step)
 }
 
 /**
  * Applies a visible change immediately or, while an animation is running, in the next frame, which
  * saves an extra paint. Changes are applied in order.
  */
-export function show(change: () => void): void {
-  waiting.push(change)
+export function batchChange(change: () => void): void {
+  pendingChanges.push(change)
   // A hidden tab gets no frames.
-  if (!underWay || document.hidden) showWaiting()
+  if (!isFrameScheduled || document.hidden) flushChanges()
 }
 
 /**
@@ -52,41 +52,41 @@ export function show(change: () => void): void {
  * @param lateMs how long past its due time the change waits for another paint
  * @returns a function that cancels the change
  */
-export function showAround(ms: number, change: () => void, lateMs = COMPANY_MS): () => void {
+export function scheduleChange(ms: number, change: () => void, lateMs = BATCH_WINDOW_MS): () => void {
   // The wrapper gives each call its own map key, even if the same function is scheduled twice.
-  const own = (): void => {
+  const run = (): void => {
     clearTimeout(timer)
     change()
   }
-  const timer = setTimeout(() => underWay || showWaiting(), ms + lateMs)
-  around.set(own, performance.now() + ms - COMPANY_MS)
+  const timer = setTimeout(() => isFrameScheduled || flushChanges(), ms + lateMs)
+  timedChanges.set(run, performance.now() + ms - BATCH_WINDOW_MS)
   return () => {
     clearTimeout(timer)
-    around.delete(own)
+    timedChanges.delete(run)
   }
 }
 
-function showWaiting(): void {
+function flushChanges(): void {
   const now = performance.now()
-  for (const [change, from] of around) if (from <= now && around.delete(change)) waiting.push(change)
-  while (waiting.length > 0) waiting.shift()!()
+  for (const [change, from] of timedChanges) if (from <= now && timedChanges.delete(change)) pendingChanges.push(change)
+  while (pendingChanges.length > 0) pendingChanges.shift()!()
 }
 
 function nextFrame(): void {
-  underWay = moving.size + waiting.length > 0
-  if (underWay) requestAnimationFrame(paint)
+  isFrameScheduled = animations.size + pendingChanges.length > 0
+  if (isFrameScheduled) requestAnimationFrame(paint)
 }
 
 function paint(now: number): void {
   try {
-    showWaiting()
-    for (const step of moving) if (!step(now)) moving.delete(step)
+    flushChanges()
+    for (const step of animations) if (!step(now)) animations.delete(step)
   } finally {
     // A change that throws must not stop the other changes or the animations.
-    underWay = moving.size + waiting.length > 0
+    isFrameScheduled = animations.size + pendingChanges.length > 0
     // Wait on a timer instead of skipping animation frames, because the browser runs its whole
     // rendering pipeline even for an unchanged frame.
-    if (underWay) setTimeout(nextFrame, PAUSE_MS)
+    if (isFrameScheduled) setTimeout(nextFrame, FRAME_GAP_MS)
   }
 }
 
@@ -94,7 +94,7 @@ function paint(now: number): void {
  * Frame rate of browser-driven animations. It is close to that of film, and without a GPU every
  * extra frame costs CPU time.
  */
-const PICTURES_A_SECOND = 20
+const KEYFRAMES_PER_SECOND = 20
 
 /**
  * Animates an element into its current position with the Web Animations API, which keeps the work
@@ -102,11 +102,11 @@ const PICTURES_A_SECOND = 20
  * @param keyframeAt returns the style for the remaining fraction of the distance, from 1 to 0; it
  *   may set only `transform` and `opacity`
  */
-export function glide(element: Element, at: (left: number) => Keyframe, ms: number): Animation | null {
+export function glide(element: Element, keyframeAt: (remaining: number) => Keyframe, ms: number): Animation | null {
   if (document.hidden || matchMedia('(prefers-reduced-motion: reduce)').matches) return null
-  const steps = Math.ceil((ms / 1000) * PICTURES_A_SECOND)
+  const steps = Math.ceil((ms / 1000) * KEYFRAMES_PER_SECOND)
   // List every keyframe, including the last, because an implicit keyframe would force the main
   // thread to compute each frame. The quadratic curve eases out.
-  const pictures = Array.from({ length: steps + 1 }, (_, i) => ({ ...at((1 - i / steps) ** 2), easing: 'steps(1)' }))
-  return element.animate(pictures, { duration: ms })
+  const keyframes = Array.from({ length: steps + 1 }, (_, i) => ({ ...keyframeAt((1 - i / steps) ** 2), easing: 'steps(1)' }))
+  return element.animate(keyframes, { duration: ms })
 }

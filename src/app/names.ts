@@ -2,12 +2,12 @@
 
 const ANIMALS = ['Moth', 'Wren', 'Otter', 'Heron', 'Lynx', 'Newt', 'Finch', 'Hare', 'Stoat', 'Tern', 'Vole', 'Ibis', 'Toad', 'Crane', 'Mole', 'Swift'] as const
 /** Suffixes run from 0 to 99, which keeps names short. */
-const NUMBERS = 100
+const SUFFIX_COUNT = 100
 
 /**
  * @param random any unsigned 32-bit integer
  * @returns a name such as `Moth-42`
  */
 export function suggestName(random: number): string {
-  return `${ANIMALS[random % ANIMALS.length]!}-${Math.floor(random / ANIMALS.length) % NUMBERS}`
+  return `${ANIMALS[random % ANIMALS.length]!}-${Math.floor(random / ANIMALS.length) % SUFFIX_COUNT}`
 }

@@ -3,7 +3,7 @@
  * Chromium never retries a module that failed to load, but a fetch can be repeated. So the files
  * are downloaded into the HTTP cache first and imported only when all of them have arrived.
  */
-import { PART_MISSING } from '../bridge/client'
+import { LOAD_FAILURE_EVENT } from '../bridge/client'
 import { fetchWithRetry } from './fetchWithRetry'
 
 /** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */
@@ -38,7 +38,7 @@ export async function preload<T>(load: () => Promise<T>, paths: readonly string[
     await Promise.all(paths.map(path => loadOnce(new URL(path, importer).href)))
     return await load()
   } catch (error) {
-    dispatchEvent(new Event(PART_MISSING))
+    dispatchEvent(new Event(LOAD_FAILURE_EVENT))
     throw error
   }
 }

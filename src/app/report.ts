@@ -10,10 +10,10 @@ import type { Session } from './state/session.svelte'
  * Limits on events and log lines: enough to show what led to a problem, yet short enough to paste
  * into a message.
  */
-const REPORT_EVENTS = 30
-const REPORT_LOG_LINES = 200
+const MAX_REPORT_EVENTS = 30
+const MAX_REPORT_LOG_LINES = 200
 
-export async function reportText(session: Session, clock: PageClock): Promise<string> {
+export async function buildDiagnosticReport(session: Session, clock: PageClock): Promise<string> {
   const { status, storage, info, peers, events } = session.node
   const log = (await session.tab.query(api => api.log())) ?? []
   const facts = {
@@ -34,7 +34,7 @@ export async function reportText(session: Session, clock: PageClock): Promise<st
   return [
     'Quorumble diagnostic report (contains no secret keys)',
     JSON.stringify(facts, null, 2),
-    ...events.slice(-REPORT_EVENTS).map(e => `${new Date(e.at).toISOString()} ${e.kind}: ${e.text}`),
-    ...log.slice(-REPORT_LOG_LINES).map(l => `${new Date(l.at).toISOString()} ${l.level} ${l.scope}: ${l.text}`)
+    ...events.slice(-MAX_REPORT_EVENTS).map(e => `${new Date(e.at).toISOString()} ${e.kind}: ${e.text}`),
+    ...log.slice(-MAX_REPORT_LOG_LINES).map(l => `${new Date(l.at).toISOString()} ${l.level} ${l.scope}: ${l.text}`)
   ].join('\n')
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { blockHref, blockQuery, parseRoute, ROOM_RELAY_LENGTH, ROOM_RELAYS, roomHref } from './routes'
+import { blockHref, blockQuery, parseRoute, MAX_RELAY_ADDRESS_LENGTH, MAX_ROOM_RELAYS, roomHref } from './routes'
 
 const ID = 'ab'.repeat(32)
 
@@ -68,12 +68,12 @@ describe('parseRoute', () => {
   })
 
   it('drops invalid, duplicate, overlong and excess relay addresses', () => {
-    const many = Array.from({ length: ROOM_RELAYS + 5 }, (_, i) => `relay=/ip4/10.0.0.${i}/tcp/1/ws`).join('&')
-    const route = parseRoute(`#/room/${ID}?relay=http://evil&relay=/${'x'.repeat(ROOM_RELAY_LENGTH)}&relay=/ip4/10.0.0.0/tcp/1/ws&${many}`)
+    const many = Array.from({ length: MAX_ROOM_RELAYS + 5 }, (_, i) => `relay=/ip4/10.0.0.${i}/tcp/1/ws`).join('&')
+    const route = parseRoute(`#/room/${ID}?relay=http://evil&relay=/${'x'.repeat(MAX_RELAY_ADDRESS_LENGTH)}&relay=/ip4/10.0.0.0/tcp/1/ws&${many}`)
     expect(route).toMatchObject({ screen: 'room' })
     const { relays } = route as Extract<typeof route, { screen: 'room' }>
-    expect(relays).toHaveLength(ROOM_RELAYS)
-    expect(new Set(relays).size).toBe(ROOM_RELAYS)
+    expect(relays).toHaveLength(MAX_ROOM_RELAYS)
+    expect(new Set(relays).size).toBe(MAX_ROOM_RELAYS)
     expect(relays.every(relay => relay.startsWith('/ip4/10.0.0.'))).toBe(true)
   })
 })

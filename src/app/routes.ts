@@ -39,22 +39,22 @@ export type Route =
 /**
  * Maximum number of relays in a room link, so that its QR code can be scanned from the back row.
  */
-export const ROOM_RELAYS = 8
+export const MAX_ROOM_RELAYS = 8
 /** Longest multiaddr that a room link may carry. Real addresses have fewer than 200 characters. */
-export const ROOM_RELAY_LENGTH = 512
+export const MAX_RELAY_ADDRESS_LENGTH = 512
 /** Longest proof subject taken from a URL, in characters. */
-const SUBJECT_LENGTH = 192
+const MAX_SUBJECT_LENGTH = 192
 /** A block id is a height, a hash or a hash prefix, so a full hex hash is the longest. */
-const BLOCK_ID_LENGTH = 64
+const MAX_BLOCK_ID_LENGTH = 64
 
 /** A shared agent is a packed configuration and script of at most 32,000 characters. */
-const SHARED = /^[\w-]{1,32000}$/
+const SHARED_AGENT_PATTERN = /^[\w-]{1,32000}$/
 /**
  * Punctuation that never ends a valid route, including the percent-encoded forms that some browsers
  * produce.
  */
-const LINK_END = /(?:[^\w/=-]|%(?:2[02]|3E|C2%BB|E2%80%[9A]\w))+$/i
-const HASH = /^[0-9a-f]{64}$/
+const TRAILING_PUNCTUATION = /(?:[^\w/=-]|%(?:2[02]|3E|C2%BB|E2%80%[9A]\w))+$/i
+const HASH_PATTERN = /^[0-9a-f]{64}$/
 
 /**
  * Never throws. A hash that cannot be parsed yields the `unknown` screen.
@@ -62,26 +62,26 @@ const HASH = /^[0-9a-f]{64}$/
  */
 export function parseRoute(hash: string): Route {
   // A link copied from a sentence often includes the punctuation that follows it.
-  const [path, query] = splitOnce(hash.replace(/^#/, '').replace(LINK_END, ''), '?')
+  const [path, query] = splitOnce(hash.replace(/^#/, '').replace(TRAILING_PUNCTUATION, ''), '?')
   const parts = path.split('/').filter(part => part !== '')
   const unknown = (reason: 'no-such-screen' | 'bad-room-link'): Route => ({ screen: 'unknown', path, reason })
   if (parts.length === 0) return { screen: 'now' }
   if (parts[0] === 'chain' && parts.length === 1) return { screen: 'chain' }
   if (parts[0] === 'chain' && parts[1] === 'block' && parts.length === 3) {
     const id = parts[2]!.toLowerCase()
-    return /^[0-9a-f]+$/.test(id) && id.length <= BLOCK_ID_LENGTH ? { screen: 'block', id } : unknown('no-such-screen')
+    return /^[0-9a-f]+$/.test(id) && id.length <= MAX_BLOCK_ID_LENGTH ? { screen: 'block', id } : unknown('no-such-screen')
   }
   if (parts[0] === 'lab') return { screen: 'lab', path: parts.slice(1).join('/'), query }
   if (parts[0] === 'proof')
-    return parts.length === 1 ? { screen: 'proof', subject: null } : { screen: 'proof', subject: parts.slice(1).join('/').slice(0, SUBJECT_LENGTH) }
+    return parts.length === 1 ? { screen: 'proof', subject: null } : { screen: 'proof', subject: parts.slice(1).join('/').slice(0, MAX_SUBJECT_LENGTH) }
   if ((parts[0] === 'node' || parts[0] === 'miner' || parts[0] === 'alliances' || parts[0] === 'experiment') && parts.length === 1) return { screen: parts[0] }
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
-    return SHARED.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')
+    return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')
   if (parts[0] === 'learn') return learnRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'memes') return memesRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'room')
-    return parts.length === 2 && HASH.test(parts[1]!) ? { screen: 'room', networkId: parts[1]!, ...roomQuery(query) } : unknown('bad-room-link')
+    return parts.length === 2 && HASH_PATTERN.test(parts[1]!) ? { screen: 'room', networkId: parts[1]!, ...parseRoomQuery(query) } : unknown('bad-room-link')
   return unknown('no-such-screen')
 }
 
@@ -95,7 +95,7 @@ function learnRoute([page = 'concepts', entry = null, ...more]: (string | null)[
 function memesRoute([view, id, ...more]: string[]): Route | null {
   if (view === undefined) return { screen: 'memes', view: 'studio', meme: null }
   if (view === 'gallery' && id === undefined) return { screen: 'memes', view, meme: null }
-  if (id === undefined || !HASH.test(id) || more.length > 0) return null
+  if (id === undefined || !HASH_PATTERN.test(id) || more.length > 0) return null
   if (view === 'meme') return { screen: 'memes', view, meme: id }
   return view === 'remix' ? { screen: 'memes', view: 'studio', meme: id } : null
 }
@@ -109,7 +109,7 @@ export const remixHref = (id: Hex) => `#/memes/remix/${id}`
  */
 export function roomHref(networkId: Hex, relays: readonly string[], checkpoint: Checkpoint | null = null): string {
   const query = relays
-    .slice(0, ROOM_RELAYS)
+    .slice(0, MAX_ROOM_RELAYS)
     .map(relay => `relay=${encodeURIComponent(relay)}`)
     .concat(checkpoint === null ? [] : `checkpoint=${checkpoint.height}-${checkpoint.hash}`)
     .join('&')
@@ -127,14 +127,14 @@ export function blockQuery(id: string): number | string {
   return /^\d{1,15}$/.test(id) ? Number(id) : id
 }
 
-function roomQuery(query: string): { relays: string[]; checkpoint: Checkpoint | 'damaged' | null } {
+function parseRoomQuery(query: string): { relays: string[]; checkpoint: Checkpoint | 'damaged' | null } {
   const values = new URLSearchParams(query)
-  const relays = values.getAll('relay').filter(relay => relay.startsWith('/') && relay.length <= ROOM_RELAY_LENGTH)
+  const relays = values.getAll('relay').filter(relay => relay.startsWith('/') && relay.length <= MAX_RELAY_ADDRESS_LENGTH)
   const [text, ...more] = values.getAll('checkpoint')
-  return { relays: [...new Set(relays)].slice(0, ROOM_RELAYS), checkpoint: text === undefined ? null : (more.length === 0 && checkpointOf(text)) || 'damaged' }
+  return { relays: [...new Set(relays)].slice(0, MAX_ROOM_RELAYS), checkpoint: text === undefined ? null : (more.length === 0 && parseCheckpoint(text)) || 'damaged' }
 }
 
-function checkpointOf(text: string): Checkpoint | null {
+function parseCheckpoint(text: string): Checkpoint | null {
   const [, height, hash] = /^([1-9]\d{0,9})-([0-9a-f]{64})$/.exec(text) ?? []
   return hash === undefined || Number(height) >= 2 ** 32 ? null : { height: Number(height), hash }
 }

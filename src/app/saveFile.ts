@@ -2,7 +2,7 @@
  * How long the object URL stays valid. iOS asks the user before it reads the file, and the download
  * fails if the URL has been revoked by then: https://bugs.webkit.org/show_bug.cgi?id=211234
  */
-const ADDRESS_KEPT_MS = 120_000
+const OBJECT_URL_LIFETIME_MS = 120_000
 
 /**
  * Offers text, bytes or an image to the user as a file download. Nothing is sent over the network.
@@ -13,5 +13,5 @@ export function saveFile(fileName: string, content: string | Uint8Array | Blob, 
   link.href = url
   link.download = fileName
   link.click()
-  setTimeout(() => URL.revokeObjectURL(url), ADDRESS_KEPT_MS)
+  setTimeout(() => URL.revokeObjectURL(url), OBJECT_URL_LIFETIME_MS)
 }

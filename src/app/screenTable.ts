@@ -7,7 +7,7 @@
  */
 import type { Route } from './routes'
 
-export const LOADERS = {
+export const SCREEN_LOADERS = {
   chain: () => import('./screens/Chain.svelte'),
   block: () => import('./screens/Block.svelte'),
   memes: () => import('./screens/Memes.svelte'),
@@ -22,7 +22,7 @@ export const LOADERS = {
   room: () => import('./screens/Room.svelte')
 }
 
-interface Place {
+interface NavLink {
   /** Also the key of the link's label in `t.nav`. */
   readonly screen: Exclude<Route['screen'], 'block' | 'room' | 'unknown'>
   readonly href: string
@@ -30,7 +30,7 @@ interface Place {
   readonly key: string
 }
 
-interface Entry {
+interface NavEntry {
   /** Also the key of the entry's label in `t.nav`. */
   readonly name: 'live' | 'back' | 'make' | 'try' | 'learn' | 'you'
   /** An SVG path on a 24 × 24 grid. */
@@ -39,25 +39,25 @@ interface Entry {
    * The entry opens the first link. If there are several links, they appear as tabs above the
    * screen.
    */
-  readonly places: readonly [Place, ...Place[]]
+  readonly links: readonly [NavLink, ...NavLink[]]
 }
 
 /** The entries of the main navigation bar. */
-export const ENTRIES: readonly Entry[] = [
-  { name: 'live', icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2', places: [{ screen: 'now', href: '#/', key: '1' }] },
+export const NAV_ENTRIES: readonly NavEntry[] = [
+  { name: 'live', icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2', links: [{ screen: 'now', href: '#/', key: '1' }] },
   {
     name: 'back',
     icon: 'M3.5 12a8.5 8.5 0 1 0 2.8-6.3L3.5 8.2M3.5 4v4.2h4.2M12 7.5V12l3 2',
-    places: [
+    links: [
       { screen: 'chain', href: '#/chain', key: '2' },
       { screen: 'proof', href: '#/proof', key: '6' }
     ]
   },
-  { name: 'make', icon: 'M4 20l1-4.4L16.4 4.2a2.1 2.1 0 0 1 3.2 3.2L8.2 18.8ZM14 6.6l3.4 3.4', places: [{ screen: 'memes', href: '#/memes', key: '4' }] },
+  { name: 'make', icon: 'M4 20l1-4.4L16.4 4.2a2.1 2.1 0 0 1 3.2 3.2L8.2 18.8ZM14 6.6l3.4 3.4', links: [{ screen: 'memes', href: '#/memes', key: '4' }] },
   {
     name: 'try',
     icon: 'M9 3h6M10.4 3v6.4L5 18.4A1.7 1.7 0 0 0 6.5 21h11a1.7 1.7 0 0 0 1.5-2.6L13.6 9.4V3M7.6 15h8.8',
-    places: [
+    links: [
       { screen: 'lab', href: '#/lab', key: 'e' },
       { screen: 'experiment', href: '#/experiment', key: '0' }
     ]
@@ -65,12 +65,12 @@ export const ENTRIES: readonly Entry[] = [
   {
     name: 'learn',
     icon: 'M12 7C9.5 5.2 7 4.8 4 5v13.5c3-.2 5.5.2 8 2 2.5-1.8 5-2.2 8-2V5c-3-.2-5.5.2-8 2Zm0 0v13.5',
-    places: [{ screen: 'learn', href: '#/learn', key: '9' }]
+    links: [{ screen: 'learn', href: '#/learn', key: '9' }]
   },
   {
     name: 'you',
     icon: 'M12 3.5a4 4 0 1 0 0 8 4 4 0 0 0 0-8ZM4.5 20.5c.6-4 3.6-6 7.5-6s6.9 2 7.5 6',
-    places: [
+    links: [
       { screen: 'agent', href: '#/agent', key: '8' },
       { screen: 'alliances', href: '#/alliances', key: '5' },
       { screen: 'miner', href: '#/miner', key: '7' },
@@ -85,5 +85,5 @@ export const HELP_ICON = 'M9 9.2a3 3 0 1 1 4.3 2.7c-.9.5-1.3 1-1.3 2.1M12 17.4v.
  * Returns the navigation entry that contains a screen, or null for the Room screen and unknown
  * routes.
  */
-export const entryOf = (shown: Route['screen']): Entry | null =>
-  ENTRIES.find(({ places }) => places.some(({ screen }) => screen === (shown === 'block' ? 'chain' : shown))) ?? null
+export const navEntryOf = (shown: Route['screen']): NavEntry | null =>
+  NAV_ENTRIES.find(({ links }) => links.some(({ screen }) => screen === (shown === 'block' ? 'chain' : shown))) ?? null

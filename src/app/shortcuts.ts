@@ -3,16 +3,16 @@
  * dialog (WCAG 2.1.4).
  */
 import type { App } from './context'
-import { ENTRIES } from './screenTable'
+import { NAV_ENTRIES } from './screenTable'
 
 export function onShortcut(event: KeyboardEvent, app: App): void {
   if (!app.session.settings.shortcuts || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return
   // The code editor is in a shadow root, so `event.target` would be its host element.
   const target = event.composedPath()[0] as HTMLElement
   if (target.closest('input, select, textarea, dialog, [contenteditable="true"]')) return
-  const place = ENTRIES.flatMap(({ places }) => places).find(({ key }) => key === event.key)
+  const link = NAV_ENTRIES.flatMap(({ links }) => links).find(({ key }) => key === event.key)
   if (event.key === '?') app.overlay.open = 'help'
-  else if (place !== undefined) app.router.go(place.href)
+  else if (link !== undefined) app.router.go(link.href)
   // Space toggles the simulation, unless the focus is on a control that handles Space itself.
   else if (
     event.key === ' ' &&

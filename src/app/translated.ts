@@ -18,34 +18,34 @@ interface Translation {
    */
   font: HTMLElement
   /** The element shown instead of `font` if the text contains agent names. */
-  apart: HTMLElement | null
+  replacement: HTMLElement | null
   /** The untranslated text, which is restored when the translation is removed. */
-  words: string
+  original: string
 }
 
 const isFont = (node: Node | null): node is HTMLElement => node?.nodeName === 'FONT'
 
-const patternOf = (name: string): string => name.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)
+const escapeRegExp = (name: string): string => name.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)
 
 /**
  * @returns the parts of the text, with other text at the even indexes and names at the odd indexes
  */
-function splitAtNames(words: string, names: readonly string[]): string[] {
+function splitAtNames(original: string, names: readonly string[]): string[] {
   const found = names.filter(name => name !== '').sort((a, b) => b.length - a.length)
-  return found.length === 0 ? [words] : words.split(new RegExp(String.raw`(?<![\p{L}\p{N}])(${found.map(patternOf).join('|')})(?![\p{L}\p{N}])`, 'u'))
+  return found.length === 0 ? [original] : original.split(new RegExp(String.raw`(?<![\p{L}\p{N}])(${found.map(escapeRegExp).join('|')})(?![\p{L}\p{N}])`, 'u'))
 }
 
 /**
  * @returns an element with the same text in which the names are untranslatable, or null if the text
  *   has no names
  */
-function setApart(words: string, names: readonly string[]): HTMLElement | null {
-  const parts = splitAtNames(words, names)
+function protectNames(original: string, names: readonly string[]): HTMLElement | null {
+  const parts = splitAtNames(original, names)
   if (parts.length === 1) return null
   const whole = document.createElement('span')
-  parts.forEach((part, place) => {
+  parts.forEach((part, index) => {
     const piece = document.createElement('span')
-    piece.translate = place % 2 === 0
+    piece.translate = index % 2 === 0
     piece.append(part)
     if (part !== '') whole.append(piece)
   })
@@ -56,7 +56,7 @@ function setApart(words: string, names: readonly string[]): HTMLElement | null {
  * @param root the element that the app renders into
  * @param names returns the names of the known agents
  */
-export function outliveTranslation(root: Node, names: () => readonly string[]): void {
+export function supportBrowserTranslation(root: Node, names: () => readonly string[]): void {
   const translations = new Map<Text, Translation>()
   const fonts = new WeakSet<Node>()
 
@@ -66,12 +66,12 @@ export function outliveTranslation(root: Node, names: () => readonly string[]): 
     return [...addedNodes, previousSibling, nextSibling].find((node): node is HTMLElement => isFont(node) && node.isConnected && !fonts.has(node)) ?? null
   }
 
-  function keepPlace(text: Text, font: HTMLElement): void {
-    const apart = setApart(text.data, names())
+  function reinsertTextNode(text: Text, font: HTMLElement): void {
+    const replacement = protectNames(text.data, names())
     fonts.add(font)
-    translations.set(text, { font, apart, words: text.data })
-    font.before(text, ...(apart === null ? [] : [apart]))
-    if (apart !== null) {
+    translations.set(text, { font, replacement, original: text.data })
+    font.before(text, ...(replacement === null ? [] : [replacement]))
+    if (replacement !== null) {
       // An <option> would still read out the text of a hidden child.
       font.replaceChildren()
       font.hidden = true
@@ -80,8 +80,8 @@ export function outliveTranslation(root: Node, names: () => readonly string[]): 
   }
 
   /** @param isWritten whether the app has written to the text node since it was translated */
-  function settle(text: Text, { font, apart, words }: Translation, isWritten: boolean): void {
-    const shown = apart ?? font
+  function reconcile(text: Text, { font, replacement, original }: Translation, isWritten: boolean): void {
+    const shown = replacement ?? font
     if (text.isConnected && !isWritten && font.isConnected) {
       // If the text node was moved, move its translation after it.
       if (text.nextSibling !== shown) text.after(shown, font)
@@ -89,7 +89,7 @@ export function outliveTranslation(root: Node, names: () => readonly string[]): 
     }
     translations.delete(text)
     // A removed node may be inserted again later, so restore its text.
-    if (!isWritten) text.data = words
+    if (!isWritten) text.data = original
     // Reinsert the node, because the translator picks up inserted nodes.
     else if (text.isConnected) font.before(text)
     shown.remove()
@@ -104,10 +104,10 @@ export function outliveTranslation(root: Node, names: () => readonly string[]): 
         if (font === null) continue
         // The text changed in the meantime, so this translation is stale.
         if (written.has(node)) font.replaceWith(node)
-        else keepPlace(node as Text, font)
+        else reinsertTextNode(node as Text, font)
       }
     }
-    for (const [text, translation] of translations) settle(text, translation, written.has(text))
+    for (const [text, translation] of translations) reconcile(text, translation, written.has(text))
     // Discard the mutation records that this callback caused.
     if (translations.size > 0) observer.takeRecords()
   })

@@ -5,16 +5,16 @@
  * Every argument and result is plain, cloneable data. Expected failures are returned as `Failure`
  * values, so a rejected promise indicates a bug.
  */
-import type { PupilReport, SignedWords } from './classroom'
+import type { StudentReport, SignedPayload } from './classroom'
 import type { LabPiece, LabRoom, LabScript } from './lab'
 import type { AgentProgram } from '../agent/config/config'
 import type { ProofReport } from '../core/proof/check'
 import type { BlockAudit, BlockCheck } from './audit'
 import type { AlliancePurpose, AllianceTermsView } from './alliances'
 import type { MemeDraft, MemeInspection, MemePage, MemeView, ReactionName } from './memes'
-import type { RoomPast } from './past'
+import type { ArrivalHistory } from './past'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
-import type { SpaceView, SpaceWish } from './space'
+import type { SpaceView, SpaceCommand } from './space'
 import type { BlockDetail, Checkpoint, DryRunRow, Hex, MiningStatus, Status, Update } from './views'
 
 /**
@@ -39,7 +39,7 @@ export const RTC_PORT_MESSAGE = 'rtc-port'
  * The result of starting a node. `place` is the identity slot that the node holds in this browser,
  * or null if the node is stored in memory only.
  */
-export type Started = Result<Status> & { place?: string | null }
+export type StartResult = Result<Status> & { place?: string | null }
 
 /** Start-up options, which the page builds from its URL and from `/api/bootstrap`. */
 export interface StartOptions {
@@ -171,7 +171,7 @@ export type KeyProtection = 'open' | 'passphrase' | 'memory'
  * The failure code of an import that failed after the node was halted for it. The node's data is
  * unchanged, but the caller must start the node again.
  */
-export const IMPORT_UNDONE = 'import-undone'
+export const IMPORT_ROLLED_BACK = 'import-undone'
 
 /** The result of importing a node from a file. */
 export interface ImportedNode {
@@ -200,15 +200,15 @@ export interface SharedCheckpoint extends Checkpoint {
  *   founder directs the class.
  * - `host`: hosts the class in this tab, which founded the room.
  */
-export type ClassAsk = { say: string } | { tell: 'blocks' } | { follow: SignedWords | null; servers: readonly string[] | null } | { host: true }
-export type ClassAnswer = SignedWords | PupilReport | null
+export type ClassroomRequest = { say: string } | { tell: 'blocks' } | { follow: SignedPayload | null; servers: readonly string[] | null } | { host: true }
+export type ClassroomResponse = SignedPayload | StudentReport | null
 
 export interface NodeApi {
   /**
    * Opens the store and the network and starts the node. Progress is reported as events through
    * `subscribe`.
    */
-  start(options: StartOptions): Promise<Started | LockedFailure>
+  start(options: StartOptions): Promise<StartResult | LockedFailure>
   status(): Promise<Status>
   /** Returns the current turns, claims and proof-of-sync status. */
   mining(): Promise<MiningStatus>
@@ -231,7 +231,7 @@ export interface NodeApi {
    * @param since Unix time in ms. Only blocks with activity since then are returned; 0 returns all.
    * @returns the failure `light` on a light node
    */
-  past(since: number): Promise<Result<RoomPast>>
+  past(since: number): Promise<Result<ArrivalHistory>>
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
   /**
    * Builds a proof of a value and returns it as the text of a proof file (docs/LIGHT.md). The proof
@@ -256,7 +256,7 @@ export interface NodeApi {
    * Manages this agent's stored plots.
    * @param command null to read their status without changing anything
    */
-  space(wish: SpaceWish | null): Promise<Result<SpaceView>>
+  space(command: SpaceCommand | null): Promise<Result<SpaceView>>
   /**
    * Replaces the running agent program from this node's next block, without a restart. If the new
    * program cannot run, the current one stays in place.
@@ -286,7 +286,7 @@ export interface NodeApi {
   /** Injects a fault by dropping all traffic to and from these peers. An empty list restores it. */
   cut(peerIds: string[]): Promise<void>
   /** Handles a classroom request. See `ClassroomRequest` for the operations. */
-  classroom(ask: ClassAsk): Promise<Result<ClassAnswer>>
+  classroom(ask: ClassroomRequest): Promise<Result<ClassroomResponse>>
   /** Returns the agent's secret key as JSON text. Anyone who has it can act as the agent. */
   exportKey(): Promise<Result<string>>
   keyProtection(): Promise<Result<KeyProtection>>
@@ -414,7 +414,7 @@ export interface SimRunReport {
  * Runs a flawed rule from a family's original design and its sound replacement on the same seed.
  * Flawed rules exist only in the lab and never in a live network.
  */
-export interface AsWrittenRun {
+export interface FlawedRuleRun {
   /** The id of the flawed rule. docs/ASWRITTEN.md lists them all. */
   asWritten: string
   /**
@@ -434,7 +434,7 @@ export interface AsWrittenRun {
   seeks?: true
 }
 
-export interface AsWrittenReport {
+export interface FlawedRuleReport {
   id: string
   seed: number
   /** Null for the lab's basic family. */
@@ -451,12 +451,12 @@ export interface AsWrittenReport {
    * The recorded runs, or null unless `told` was set. If the rule is tested in several rooms, these
    * are the runs of the first room.
    */
-  runs: { written: ToldRun; sound: ToldRun } | null
+  runs: { written: RecordedLabRun; sound: RecordedLabRun } | null
   wallMs: number
 }
 
 /** A complete lab run, recorded as a single piece. */
-export interface ToldRun {
+export interface RecordedLabRun {
   room: LabRoom
   piece: LabPiece
 }
@@ -484,7 +484,7 @@ export interface SimApi {
    * Runs the flawed rule and then the sound rule. Each run takes a few seconds.
    * @returns `unknown-rule` if the rule does not exist or does not apply to the family
    */
-  asWritten(options: AsWrittenRun): Promise<Result<AsWrittenReport>>
+  asWritten(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>
   /**
    * Opens a run that can be rewound (see lab.ts). It advances only when `playLab` is called.
    * @returns `bad-run` if the script is invalid

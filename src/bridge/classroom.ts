@@ -11,7 +11,7 @@ import type { Hex } from './hex'
  */
 export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie'
 
-export interface Pupil {
+export interface ClassStudent {
   publicKey: Hex
   /** The display name, set by the student or the teacher. It is unique within the class. */
   name: string
@@ -36,7 +36,7 @@ export interface ClassBlock {
 }
 
 /** One side of a partitioned room. */
-export interface Half {
+export interface PartitionSide {
   /** The number of validators on this side. */
   voters: number
   /**
@@ -58,13 +58,13 @@ export interface Experiment {
   since: number
   until: number
   /** The two sides of a partition, left first. Null in other experiments. */
-  halves: [Half, Half] | null
+  halves: [PartitionSide, PartitionSide] | null
 }
 
 /** The observed result of an experiment, read from the chains that the nodes hold. */
 export interface Outcome {
   name: ExperimentName
-  halves: [Half, Half] | null
+  halves: [PartitionSide, PartitionSide] | null
   /** The number of nodes that were taken offline, slowed down or made Byzantine. */
   hit: number
   /** The number of blocks finalised during the experiment, which lasted `lastedMs`. */
@@ -114,11 +114,11 @@ export interface ClassBoard {
   letters: string
   /** The address of the page, in the form that a user would type. */
   address: string
-  pupils: Pupil[]
+  pupils: ClassStudent[]
   /** The students that the teacher has removed from the class and not yet readmitted. */
-  removed: Pick<Pupil, 'publicKey' | 'name'>[]
+  removed: Pick<ClassStudent, 'publicKey' | 'name'>[]
   /** The server's own node, which proposes blocks like any other node. */
-  server: Pick<Pupil, 'publicKey' | 'name' | 'place'>
+  server: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>
   /** The number of votes in the room. `needed` is the number that finalises a block. */
   voters: number
   needed: number
@@ -157,7 +157,7 @@ export interface ClassFrame {
  * A text with its author's signature. A student signs one to join the class, and the server signs
  * one for each network command.
  */
-export interface SignedWords {
+export interface SignedPayload {
   text: string
   publicKey: Hex
   signature: Hex
@@ -167,7 +167,7 @@ export interface SignedWords {
  * The JSON text of a signed command, which lists the faults that each network port must apply for
  * `forMs`.
  */
-export interface PortWish {
+export interface NetworkCommand {
   networkId: Hex
   serial: number
   forMs: number
@@ -185,25 +185,25 @@ export interface PortWish {
 }
 
 /** The status that a student's page reports periodically. */
-export interface PupilReport {
+export interface StudentReport {
   finalHeight: number
   /** The latest blocks of the chain that the student's node builds on, oldest first. */
   blocks: ClassBlock[]
 }
 
 /** A message from a student's page, authenticated by the token from the server's first reply. */
-export interface PupilWords {
+export interface StudentMessage {
   token: string
   /** The serial number of the board that the page already has. */
   since: number
-  report?: PupilReport
+  report?: StudentReport
   name?: string
   answer?: { question: number; option: number }
   /** Whether the student's node takes part in the current experiment. */
   follows?: boolean
 }
 
-export type TeacherWish =
+export type TeacherCommand =
   | { kind: 'begin'; name: ExperimentName; who?: Hex[] }
   | { kind: 'normal' }
   | { kind: 'ask'; about: ExperimentName | null; text: string; options: string[] }
@@ -220,13 +220,13 @@ export type TeacherWish =
   /** Forces a restart of a paused room. */
   | { kind: 'restart' }
 
-export interface ClassNews {
+export interface ClassUpdate {
   /** The current time by the server's clock. */
   now: number
   /** Null if the client already has the latest board. */
   board: ClassBoard | null
   /** The signed network command in force, or null if there is none. */
-  wish: SignedWords | null
+  wish: SignedPayload | null
   /** Sent only in reply to a student's first message. */
   token?: string
 }
@@ -247,10 +247,10 @@ export const CLASS_CHANNEL = 'quorumble.class'
  * Used instead of the teacher's secret within one browser, whose user already controls all of its
  * nodes.
  */
-export const TEACHER_HERE = 'here'
+export const LOCAL_TEACHER_SECRET = 'here'
 
 /** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
-export type ChannelWords = { say: 'ask'; id: string; call: ClassCall } | { say: 'answer'; id: string; reply: ClassReply } | { say: 'open' | 'next' }
+export type ClassChannelMessage = { say: 'ask'; id: string; call: ClassCall } | { say: 'answer'; id: string; reply: ClassReply } | { say: 'open' | 'next' }
 
 /**
  * A reply with an HTTP status. Below 300, the body is a `ClassUpdate` or a list of `ClassFrame`.

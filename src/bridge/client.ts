@@ -6,8 +6,8 @@ import { proxy, wrap } from 'comlink'
 import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './api'
 import { RTC_PORT_MESSAGE } from './api'
 import type { Update } from './views'
-import { hearingAll } from './changedBlocks'
-import { SurelyWorker } from './surelyWorker'
+import { decodeChainDeltas } from './changedBlocks'
+import { RetryingWorker } from './surelyWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
 
@@ -15,7 +15,7 @@ import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
  * The event fired when part of the app fails to load. Vite fires it for dynamic imports, and this
  * module fires it for workers.
  */
-export const PART_MISSING = 'vite:preloadError'
+export const LOAD_FAILURE_EVENT = 'vite:preloadError'
 
 /** A handle to a worker and its API. */
 export interface Connection<Api> {
@@ -41,11 +41,11 @@ export interface Backend {
 const workers: Backend = {
   openSim() {
     return connect<SimApi, SimUpdate>(
-      new SurelyWorker(() => new Worker(new URL('../../workers/sim.worker.ts', import.meta.url), { type: 'module', name: 'quorumble simulation' }))
+      new RetryingWorker(() => new Worker(new URL('../../workers/sim.worker.ts', import.meta.url), { type: 'module', name: 'quorumble simulation' }))
     )
   },
   openNode(rtcPort) {
-    const worker = new SurelyWorker(() => new Worker(new URL('../../workers/node.worker.ts', import.meta.url), { type: 'module', name: 'quorumble node' }))
+    const worker = new RetryingWorker(() => new Worker(new URL('../../workers/node.worker.ts', import.meta.url), { type: 'module', name: 'quorumble node' }))
     // This must precede any Comlink message. libp2p reads the global RTCPeerConnection as it loads,
     // so the worker has to install the facade first.
     worker.postMessage({ type: RTC_PORT_MESSAGE, port: rtcPort }, rtcPort ? [rtcPort] : [])
@@ -53,7 +53,7 @@ const workers: Backend = {
   },
   openProof() {
     return connection<ProofApi>(
-      new SurelyWorker(() => new Worker(new URL('../../workers/proof.worker.ts', import.meta.url), { type: 'module', name: 'quorumble proof' }))
+      new RetryingWorker(() => new Worker(new URL('../../workers/proof.worker.ts', import.meta.url), { type: 'module', name: 'quorumble proof' }))
     )
   }
 }
@@ -81,10 +81,10 @@ const problem = webAssemblyProblem()
 export const workerBackend: Backend = problem === null ? workers : unavailable(WEB_ASSEMBLY_MESSAGES[problem])
 
 /** Makes a single call to a dedicated worker and then terminates the worker. */
-export async function askOnce<Api, T>(connection: Connection<Api>, question: (api: Api) => Promise<Result<T>>): Promise<Result<T>> {
+export async function callOnce<Api, T>(connection: Connection<Api>, call: (api: Api) => Promise<Result<T>>): Promise<Result<T>> {
   const failed = new Promise<Failure>(resolve => connection.onFailure(message => resolve({ ok: false, code: 'worker-failed', message })))
   try {
-    return await Promise.race([question(connection.api), failed])
+    return await Promise.race([call(connection.api), failed])
   } finally {
     connection.close()
   }
@@ -94,24 +94,24 @@ export async function askOnce<Api, T>(connection: Connection<Api>, question: (ap
  * `subscribe` is the only method of the node and simulator APIs that takes a callback. A function
  * can reach a worker only as a Comlink proxy.
  */
-interface Subscribable<Heard> {
-  subscribe(listener: (update: Heard) => void | Promise<void>): Promise<number>
+interface Subscribable<TUpdate> {
+  subscribe(listener: (update: TUpdate) => void | Promise<void>): Promise<number>
 }
 
-function connect<Api extends Subscribable<Heard>, Heard extends Update>(worker: SurelyWorker): Connection<Api> {
-  const plain = connection<Api>(worker)
-  const subscribe: Subscribable<Heard>['subscribe'] = listener => plain.api.subscribe(proxy(hearingAll(listener)))
-  return { ...plain, api: new Proxy(plain.api, { get: (target, name) => (name === 'subscribe' ? subscribe : Reflect.get(target, name)) }) }
+function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(worker: RetryingWorker): Connection<Api> {
+  const base = connection<Api>(worker)
+  const subscribe: Subscribable<TUpdate>['subscribe'] = listener => base.api.subscribe(proxy(decodeChainDeltas(listener)))
+  return { ...base, api: new Proxy(base.api, { get: (target, name) => (name === 'subscribe' ? subscribe : Reflect.get(target, name)) }) }
 }
 
-function connection<Api>(worker: SurelyWorker): Connection<Api> {
+function connection<Api>(worker: RetryingWorker): Connection<Api> {
   return {
     api: wrap<Api>(worker) as unknown as Api,
     onFailure(handler) {
       const fail = (event: Event): void => {
         const { message } = event as ErrorEvent
         // An error thrown by a running worker has a message. A load failure does not.
-        if (!message) dispatchEvent(new Event(PART_MISSING))
+        if (!message) dispatchEvent(new Event(LOAD_FAILURE_EVENT))
         handler(message || 'its code could not be loaded')
       }
       worker.addEventListener('error', fail, { once: true })

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest'
-import { fileText } from './fileText'
+import { decodeTextFile } from './fileText'
 
 const TEXT = 'name = "Zoë 🦊"\n# fine\n'
-const units = (text: string, little: boolean): number[] => [...(little ? Buffer.from(text, 'utf16le') : Buffer.from(text, 'utf16le').swap16())]
+const utf16Bytes = (text: string, littleEndian: boolean): number[] => [...(littleEndian ? Buffer.from(text, 'utf16le') : Buffer.from(text, 'utf16le').swap16())]
 
 it.each([
   ['UTF-8', [...new TextEncoder().encode(TEXT)]],
   ['UTF-8 with a byte order mark', [0xef, 0xbb, 0xbf, ...new TextEncoder().encode(TEXT)]],
   ['Windows line endings', [...new TextEncoder().encode(TEXT.replaceAll('\n', '\r\n'))]],
-  ['little-endian UTF-16 with a byte order mark', [0xff, 0xfe, ...units(TEXT, true)]],
-  ['big-endian UTF-16 with a byte order mark', [0xfe, 0xff, ...units(TEXT, false)]]
-])('decodes %s', (_, bytes) => expect(fileText(Uint8Array.from(bytes))).toBe(TEXT))
+  ['little-endian UTF-16 with a byte order mark', [0xff, 0xfe, ...utf16Bytes(TEXT, true)]],
+  ['big-endian UTF-16 with a byte order mark', [0xfe, 0xff, ...utf16Bytes(TEXT, false)]]
+])('decodes %s', (_, bytes) => expect(decodeTextFile(Uint8Array.from(bytes))).toBe(TEXT))
 
-it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', little => expect(fileText(Uint8Array.from(units('a = 1\n', little)))).toBe('a = 1\n'))
+it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', littleEndian => expect(decodeTextFile(Uint8Array.from(utf16Bytes('a = 1\n', littleEndian)))).toBe('a = 1\n'))
 
-it('returns null for a legacy code page instead of guessing', () => expect(fileText(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
-it('decodes an empty file as an empty string', () => expect(fileText(new Uint8Array(0))).toBe(''))
+it('returns null for a legacy code page instead of guessing', () => expect(decodeTextFile(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
+it('decodes an empty file as an empty string', () => expect(decodeTextFile(new Uint8Array(0))).toBe(''))

@@ -7,7 +7,7 @@ const SAMPLE_BYTES = 64
  * UTF-16 files usually start with a byte order mark. Without one, they are recognised by a zero in
  * every other byte of the first characters.
  */
-function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   if (first === 0xfe && second === 0xff) return 'utf-16be'
@@ -21,10 +21,10 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
  * @returns null for legacy code pages ("ANSI"). A file does not identify its code page, and a wrong
  *   guess could register a garbled name permanently.
  */
-export function fileText(file: ArrayBuffer | Uint8Array): string | null {
+export function decodeTextFile(file: ArrayBuffer | Uint8Array): string | null {
   const bytes = new Uint8Array(file)
   try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n')
+    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n')
   } catch {
     return null
   }
@@ -34,5 +34,5 @@ export function fileText(file: ArrayBuffer | Uint8Array): string | null {
  * The error message for a file that cannot be decoded.
  * @param name the file's name
  */
-export const notUnicode = (name: string): string =>
+export const notUnicodeMessage = (name: string): string =>
   `${name} is saved in an old encoding (“ANSI”), so some of its characters cannot be read reliably. Open it in the editor that created it and save it as UTF-8.`

@@ -5,15 +5,15 @@
 import type { FamilyRules, Hex, RoomRules } from './views'
 
 /** The message kinds. A trace stores each kind as its index in this list. */
-export const LAB_KINDS = ['block', 'vote', 'final', 'proof'] as const
-export type LabKind = (typeof LAB_KINDS)[number]
+export const LAB_MESSAGE_KINDS = ['block', 'vote', 'final', 'proof'] as const
+export type LabMessageKind = (typeof LAB_MESSAGE_KINDS)[number]
 
 /**
  * Identifies a message. The id is the same in every run of a seed, whatever else happens in the
  * run. `nth` numbers retransmissions, starting at 0.
  */
-export interface MessageName {
-  kind: LabKind
+export interface LabMessageId {
+  kind: LabMessageKind
   height: number
   from: number
   to: number
@@ -21,21 +21,21 @@ export interface MessageName {
 }
 
 /** The ways in which a node can turn Byzantine during a run. */
-export const LIES = ['two', 'quiet', 'height'] as const
-export type Lie = (typeof LIES)[number]
+export const BYZANTINE_BEHAVIOURS = ['two', 'quiet', 'height'] as const
+export type ByzantineBehaviour = (typeof BYZANTINE_BEHAVIOURS)[number]
 
 /**
  * A fault injected by the user. Times are virtual ms since the start. If `until` is null, the fault
  * lasts until the end of the run.
  */
-export type Act =
-  | { do: 'lose' | 'twice' | 'change'; message: MessageName }
-  | { do: 'late'; message: MessageName; ms: number }
+export type LabAction =
+  | { do: 'lose' | 'twice' | 'change'; message: LabMessageId }
+  | { do: 'late'; message: LabMessageId; ms: number }
   /** Takes the node offline. With `forget`, its storage is empty when it returns. */
   | { do: 'off' | 'forget'; node: number; at: number; until: number | null }
   /** Delays all messages to and from the node by `ms`. */
   | { do: 'slow'; node: number; at: number; until: number | null; ms: number }
-  | { do: 'lie'; node: number; at: number; how: Lie }
+  | { do: 'lie'; node: number; at: number; how: ByzantineBehaviour }
   /** Partitions `left` from the other nodes. An equivocating node can still reach both sides. */
   | { do: 'split'; left: readonly number[]; at: number; until: number | null }
 
@@ -43,7 +43,7 @@ export type Act =
  * Rules written by the user as a script that defines at least one of the functions `rank`, `taste`
  * and `lie`.
  */
-export interface OwnWords {
+export interface CustomRules {
   text: string
   /** If false, only `lie` is used and the family's own rules apply. */
   isRule: boolean
@@ -52,7 +52,7 @@ export interface OwnWords {
 }
 
 /** The first error in a custom rules script, and when it occurred. */
-export interface OwnTrouble {
+export interface CustomRulesError {
   at: number
   line: number | null
   text: string
@@ -67,8 +67,8 @@ export interface LabScript {
   nodes: number
   /** The block interval in ms. Defaults to DEFAULT_PACE_MS. */
   pace?: number
-  own?: OwnWords
-  acts: readonly Act[]
+  own?: CustomRules
+  acts: readonly LabAction[]
 }
 
 /**
@@ -81,19 +81,19 @@ export interface Cast {
 }
 
 /** With fewer nodes, there is no vote whose absence could be demonstrated. */
-export const LEAST_NODES = 3
+export const MIN_LAB_NODES = 3
 /** With more nodes, the ring has no space to show each node's vote count. */
-export const MOST_NODES = 50
+export const MAX_LAB_NODES = 50
 /**
  * Bounds on the block interval. Messages need time to arrive, and users will not wait more than a
  * minute for the next block.
  */
-export const LEAST_PACE_MS = 1000
-export const MOST_PACE_MS = 60_000
+export const MIN_PACE_MS = 1000
+export const MAX_PACE_MS = 60_000
 /** A longer script would not fit in any link. */
-export const MOST_OWN_LENGTH = 4000
+export const MAX_CUSTOM_RULES_LENGTH = 4000
 /** More actions would not fit in a 2 kB link. */
-export const MOST_ACTS = 60
+export const MAX_LAB_ACTIONS = 60
 
 /** Whether a message arrived and, if not, the reason. */
 export const FATES = ['arrived', 'lost', 'cut', 'off', 'changed'] as const
@@ -121,8 +121,8 @@ export interface MessageColumns {
  * What a node can observe about a block: it is notarised (`proved`), it is final, or there is
  * evidence of equivocation.
  */
-export const MARKS = ['proved', 'final', 'evidence'] as const
-export interface MarkColumns {
+export const TRACE_EVENT_KINDS = ['proved', 'final', 'evidence'] as const
+export interface TraceEventColumns {
   mark: Uint8Array
   node: Uint8Array
   height: Uint32Array
@@ -143,18 +143,18 @@ export interface LabBlock {
 export interface LabPiece {
   until: number
   messages: MessageColumns
-  marks: MarkColumns
+  marks: TraceEventColumns
   /** The blocks that did not appear in an earlier piece. */
   blocks: LabBlock[]
   /** A four-word digest of the run so far. Equal digests mean identical runs, on any device. */
   digest: string
   /** The first invariant violation, if any. The run may end at that point. */
-  broken: Broken | null
+  broken: LabViolation | null
   /** Set only in runs with custom rules. Null if the script has run without errors. */
-  trouble?: OwnTrouble | null
+  trouble?: CustomRulesError | null
 }
 
-export interface Broken {
+export interface LabViolation {
   at: number
   /**
    * True if two blocks are final at the same height. Other violations are described only by `text`.
@@ -168,17 +168,17 @@ export interface Broken {
  */
 export const PIECE_MS = 6000
 /** The lab's default block interval, which is also the time until the first block is due. */
-export const PACE_MS = 2000
+export const DEFAULT_PACE_MS = 2000
 /** The minimum number of blocks that the digest of a slow run covers. */
-const TOLD_BLOCKS = 5
+const MIN_DIGEST_BLOCKS = 5
 
 /**
  * Returns the virtual time up to which a run's digest is computed. It depends only on the script,
  * so all users see the same digest whichever moment they are viewing.
  */
-export function wordsUntil({ acts, pace }: LabScript): number {
-  const ends = acts.map(act => ('message' in act ? act.message.height * (pace ?? PACE_MS) : 'until' in act ? (act.until ?? act.at) : act.at))
-  return Math.ceil(Math.max(PIECE_MS, TOLD_BLOCKS * (pace ?? 0), ...ends) / PIECE_MS + 1) * PIECE_MS
+export function digestHorizonMs({ acts, pace }: LabScript): number {
+  const ends = acts.map(action => ('message' in action ? action.message.height * (pace ?? DEFAULT_PACE_MS) : 'until' in action ? (action.until ?? action.at) : action.at))
+  return Math.ceil(Math.max(PIECE_MS, MIN_DIGEST_BLOCKS * (pace ?? 0), ...ends) / PIECE_MS + 1) * PIECE_MS
 }
 
 /** The properties of a run that never change. */

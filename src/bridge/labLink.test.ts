@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { MOST_ACTS } from './lab'
-import type { Act, LabScript } from './lab'
-import { linkOf, LINK_LENGTH, queryOf } from './labLink'
+import { MAX_LAB_ACTIONS } from './lab'
+import type { LabAction, LabScript } from './lab'
+import { parseLabLink, MAX_LINK_LENGTH, formatLabLink } from './labLink'
 
 const message = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 } as const
-const ACTS: Act[] = [
+const ACTIONS: LabAction[] = [
   { do: 'lose', message },
   { do: 'late', message, ms: 300 },
   { do: 'twice', message },
@@ -16,13 +16,13 @@ const ACTS: Act[] = [
   { do: 'split', left: [0, 1, 12], at: 4900, until: null },
   { do: 'lie', node: 4, at: 0, how: 'two' }
 ]
-const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 0x5c1, nodes: 5, acts: ACTS }
+const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 0x5c1, nodes: 5, acts: ACTIONS }
 
 describe('lab links', () => {
   it('round-trips a run with and without a mode and actions', () => {
-    for (const script of [SCRIPT, { ...SCRIPT, mode: null, acts: [] }, ...ACTS.map(act => ({ ...SCRIPT, acts: [act] }))]) {
-      const query = queryOf({ script, at: 5121 })!
-      expect(linkOf(query)).toEqual({ script, at: 5121 })
+    for (const script of [SCRIPT, { ...SCRIPT, mode: null, acts: [] }, ...ACTIONS.map(action => ({ ...SCRIPT, acts: [action] }))]) {
+      const query = formatLabLink({ script, at: 5121 })!
+      expect(parseLabLink(query)).toEqual({ script, at: 5121 })
       expect(query).toMatch(/^[\w.=&-]+$/)
     }
   })
@@ -30,22 +30,22 @@ describe('lab links', () => {
   it('encodes node names in any alphabet and drops them when the link would be too long', () => {
     const cast = { names: ['Mira K.', 'Жук', '', '50% _-é~!', 'Otter'], places: [3, 0, 61, 7, 12] }
     const link = { script: { ...SCRIPT, pace: 10_000 }, at: 5121, cast }
-    const query = queryOf(link)!
+    const query = formatLabLink(link)!
     expect(query).toMatch(/^[\w.=&-]+$/)
-    expect(linkOf(query)).toEqual(link)
+    expect(parseLabLink(query)).toEqual(link)
     const long = { ...link, cast: { ...cast, names: cast.names.map(() => 'Ж'.repeat(100)) } }
-    expect(linkOf(queryOf(long)!)).toEqual({ script: link.script, at: 5121 })
+    expect(parseLabLink(formatLabLink(long)!)).toEqual({ script: link.script, at: 5121 })
     // A link with malformed names still opens the run.
     for (const wrong of ['w=3', 'w=3-Moth', 'w=1-a.2-b.3-c.4-d.5-%E0', 'w=1-a.2-b.3-c.4-d.5--E0'])
-      expect(linkOf(`r=midnight&s=1&${wrong}`)).toEqual(linkOf('r=midnight&s=1'))
+      expect(parseLabLink(`r=midnight&s=1&${wrong}`)).toEqual(parseLabLink('r=midnight&s=1'))
   })
 
   it('returns null for a run that does not fit in 2 kB', () => {
-    const many = Array.from({ length: MOST_ACTS }, (): Act => ({ do: 'lose', message }))
-    expect(queryOf({ script: { ...SCRIPT, acts: many }, at: 0 })!.length).toBeLessThanOrEqual(LINK_LENGTH)
-    expect(queryOf({ script: { ...SCRIPT, acts: [...many, ACTS[0]!] }, at: 0 })).toBeNull()
-    const long: Act = { do: 'slow', node: 40, at: 100_000_000, until: 200_000_000, ms: 100_000_000 }
-    expect(queryOf({ script: { ...SCRIPT, acts: many.map(() => long) }, at: 0 })).toBeNull()
+    const many = Array.from({ length: MAX_LAB_ACTIONS }, (): LabAction => ({ do: 'lose', message }))
+    expect(formatLabLink({ script: { ...SCRIPT, acts: many }, at: 0 })!.length).toBeLessThanOrEqual(MAX_LINK_LENGTH)
+    expect(formatLabLink({ script: { ...SCRIPT, acts: [...many, ACTIONS[0]!] }, at: 0 })).toBeNull()
+    const long: LabAction = { do: 'slow', node: 40, at: 100_000_000, until: 200_000_000, ms: 100_000_000 }
+    expect(formatLabLink({ script: { ...SCRIPT, acts: many.map(() => long) }, at: 0 })).toBeNull()
   })
 
   it('rejects a query with any malformed part', () => {
@@ -64,6 +64,6 @@ describe('lab links', () => {
       'slow.1.2',
       'split..4'
     ]
-    for (const query of [...wrong, ...acts.map(act => `r=midnight&s=1&a=${act}`)]) expect(linkOf(query), query).toBeNull()
+    for (const query of [...wrong, ...acts.map(action => `r=midnight&s=1&a=${action}`)]) expect(parseLabLink(query), query).toBeNull()
   })
 })

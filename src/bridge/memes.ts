@@ -8,7 +8,7 @@ import type { Hex } from './hex'
  * Lengths are in units of a 1000 × 1000 canvas. `x` and `y` give the layer's centre, or the first
  * point of a stroke. `turn` is the clockwise rotation in degrees and `colour` is a palette index.
  */
-interface Placed {
+interface LayerPlacement {
   x: number
   y: number
   size: number
@@ -19,13 +19,13 @@ interface Placed {
 export type TextStyle = 'bold' | 'outlined' | 'mono' | 'plate'
 
 export type MemeLayer =
-  | (Placed & { kind: 'text'; text: string; style: TextStyle })
-  | (Placed & { kind: 'sticker'; sticker: number })
+  | (LayerPlacement & { kind: 'text'; text: string; style: TextStyle })
+  | (LayerPlacement & { kind: 'sticker'; sticker: number })
   /**
    * `steps` is a flat list of dx, dy pairs from each point to the next. Values range from −128 to
    * 127, in multiples of four canvas units.
    */
-  | (Placed & { kind: 'stroke'; steps: number[] })
+  | (LayerPlacement & { kind: 'stroke'; steps: number[] })
 
 /**
  * Layers are ordered from bottom to top. Template 0 is a plain background in the colour `ground`.

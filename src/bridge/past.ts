@@ -4,22 +4,22 @@
  */
 import type { Hex } from './hex'
 
-export interface HeardVote {
+export interface ReceivedVote {
   voter: Hex
   at: number
 }
 
-export interface HeardBlock {
+export interface ReceivedBlock {
   hash: Hex
   height: number
   /** Null if the node has received votes for the block but not the block itself. */
-  maker: Hex | null
+  proposer: Hex | null
   rank: number
   /** When the node first learned of the block, either from the block or from an earlier vote. */
   at: number
   /** In order of arrival, including this node's own vote. */
-  votes: HeardVote[]
-  finalVotes: HeardVote[]
+  votes: ReceivedVote[]
+  finalVotes: ReceivedVote[]
   /**
    * When this node learned that the block was notarised (`provedAt`) and final (`finalAt`). Null if
    * it has not.
@@ -32,10 +32,10 @@ export interface HeardBlock {
  * Covers only this node's view. It cannot see messages between other nodes or know when a message
  * was sent.
  */
-export interface RoomPast {
+export interface ArrivalHistory {
   /** The start of the recorded period. */
   from: number
   until: number
   /** The blocks with new activity since the requested time. */
-  blocks: HeardBlock[]
+  blocks: ReceivedBlock[]
 }

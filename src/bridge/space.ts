@@ -1,7 +1,7 @@
 /** Status and command types for an agent's plots, used by the UI and by scripts. */
 
 /** A plot's statistics since the node started. */
-export interface PlotFigures {
+export interface PlotStats {
   /**
    * The plot's position in the scan order, starting at 1, or null if the plot is incomplete. Plots
    * that yield the most leaves per second are read first, and the last ones are skipped when time
@@ -21,7 +21,7 @@ export interface PlotFigures {
   bytesPerSecond: number | null
 }
 
-export interface PlotView extends PlotFigures {
+export interface PlotView extends PlotStats {
   /** The plot's file name. */
   name: string
   /**
@@ -136,7 +136,7 @@ export interface SpaceView {
  */
 export type ScanName = 'whole' | 'sample' | 'filter' | 'adaptive'
 
-export type SpaceWish =
+export type SpaceCommand =
   /**
    * `bytes` must be at least 1 MiB and is rounded down to a power of two. Anything above the
    * largest of `sizes` is split into several plots of that size.

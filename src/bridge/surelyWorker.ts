@@ -12,32 +12,32 @@ export const LISTENING = 'listening'
  * How long a worker may take to load. The timeout doubles with each retry so that a slow connection
  * does not cause endless restarts.
  */
-const PATIENCE_MS = 15_000
+const LOAD_TIMEOUT_MS = 15_000
 
-type Heard = 'message' | 'error'
+type WorkerEventType = 'message' | 'error'
 
 /** Implements the subset of `Worker` that the page uses, and serves as a Comlink endpoint. */
-export class SurelyWorker {
+export class RetryingWorker {
   #worker: Worker
-  #held: [unknown, Transferable[]][] | null = []
-  readonly #listeners: [type: Heard, listener: EventListener, options?: AddEventListenerOptions][] = []
+  #queued: [unknown, Transferable[]][] | null = []
+  readonly #listeners: [type: WorkerEventType, listener: EventListener, options?: AddEventListenerOptions][] = []
   #timer: ReturnType<typeof setTimeout> | undefined
 
   /** @param createWorker starts a worker whose last statement posts LISTENING */
-  constructor(readonly make: () => Worker) {
-    this.#worker = this.#begin(PATIENCE_MS)
+  constructor(readonly createWorker: () => Worker) {
+    this.#worker = this.#spawn(LOAD_TIMEOUT_MS)
   }
 
   postMessage(message: unknown, transfer: Transferable[] = []): void {
-    if (this.#held === null) this.#worker.postMessage(message, transfer)
-    else this.#held.push([message, transfer])
+    if (this.#queued === null) this.#worker.postMessage(message, transfer)
+    else this.#queued.push([message, transfer])
   }
 
   addEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: AddEventListenerOptions): void {
-    const heard = type as Heard
+    const eventType = type as WorkerEventType
     const call: EventListener = typeof listener === 'function' ? listener : event => listener.handleEvent(event)
-    this.#listeners.push([heard, call, options])
-    this.#worker.addEventListener(heard, call, options)
+    this.#listeners.push([eventType, call, options])
+    this.#worker.addEventListener(eventType, call, options)
   }
 
   /**
@@ -50,21 +50,21 @@ export class SurelyWorker {
     this.#worker.terminate()
   }
 
-  #begin(patienceMs: number): Worker {
-    const worker = this.make()
-    worker.addEventListener('message', event => event.data === LISTENING && this.#release())
+  #spawn(timeoutMs: number): Worker {
+    const worker = this.createWorker()
+    worker.addEventListener('message', event => event.data === LISTENING && this.#flushQueue())
     worker.addEventListener('error', () => clearTimeout(this.#timer))
     for (const args of this.#listeners) worker.addEventListener(...args)
     this.#timer = setTimeout(() => {
       worker.terminate()
-      this.#worker = this.#begin(2 * patienceMs)
-    }, patienceMs)
+      this.#worker = this.#spawn(2 * timeoutMs)
+    }, timeoutMs)
     return worker
   }
 
-  #release(): void {
+  #flushQueue(): void {
     clearTimeout(this.#timer)
-    for (const [message, transfer] of this.#held ?? []) this.#worker.postMessage(message, transfer)
-    this.#held = null
+    for (const [message, transfer] of this.#queued ?? []) this.#worker.postMessage(message, transfer)
+    this.#queued = null
   }
 }

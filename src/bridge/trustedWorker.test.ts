@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { ownWorker } from './trustedWorker'
+import { checkWorkerUrl } from './trustedWorker'
 
 beforeEach(() => void vi.stubGlobal('location', { origin: 'http://host' }))
 afterEach(() => void vi.unstubAllGlobals())
 
 it.each(['http://host/assets/node.worker-B3x.js', 'http://host/class/assets/sim.worker-1.js', 'http://host/workers/node.worker.ts?worker_file&type=module'])(
   'allows %s',
-  url => expect(ownWorker(url)).toBe(url)
+  url => expect(checkWorkerUrl(url)).toBe(url)
 )
 it.each([
   'http://evil/assets/node.worker.js',
@@ -14,4 +14,4 @@ it.each([
   'data:text/javascript,1//node.worker.js',
   'blob:http://host/x.worker.js',
   'not a url'
-])('rejects %s', url => expect(() => ownWorker(url)).toThrow(TypeError))
+])('rejects %s', url => expect(() => checkWorkerUrl(url)).toThrow(TypeError))

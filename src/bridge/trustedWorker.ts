@@ -15,10 +15,10 @@ interface TrustedTypes {
 }
 
 const trustedTypes = (globalThis as { trustedTypes?: TrustedTypes }).trustedTypes
-const policy = trustedTypes?.createPolicy(WORKER_POLICY, { createScriptURL: ownWorker })
+const policy = trustedTypes?.createPolicy(WORKER_POLICY, { createScriptURL: checkWorkerUrl })
 
 /** @throws TypeError if the URL is not one of this build's workers */
-export function ownWorker(address: string): string {
+export function checkWorkerUrl(address: string): string {
   const url = new URL(address)
   // Comparing `url.origin` is not enough, because a blob URL reports the origin of its creator.
   if (!url.href.startsWith(`${globalThis.location.origin}/`) || !/\.worker[^/]*$/.test(url.pathname))

@@ -7,7 +7,7 @@
  * data, and none of it flows back into the core.
  */
 
-import type { SocialLife } from '../agent/social/life'
+import type { SocialStatus } from '../agent/social/life'
 import type { StoreUsage } from '../node/ports'
 import type { SocialView } from './alliances'
 import type { Hex } from './hex'
@@ -92,7 +92,7 @@ export interface Status {
   /** Whether this node is in the validator set of the next height. */
   validator: boolean
   /** This node's progress towards joining the validator set. */
-  seat: SeatView
+  seat: ValidatorSlotView
   /**
    * The validator set of the next height. `weight` is the registered weight and `present` is the
    * weight seen in recent rounds. A light node counts as present the signers of the latest final
@@ -248,7 +248,7 @@ export interface FamilyRules {
  * A new member's progress towards voting (R9). Validator sets are fixed an epoch in advance, and in
  * a small network only the most senior member votes.
  */
-export interface SeatView {
+export interface ValidatorSlotView {
   /** The height of the block that contains the registration, or null if there is none yet. */
   registeredAt: number | null
   /**
@@ -431,7 +431,7 @@ export interface EventView {
  * A message in flight, which the ring animates once as a pulse and then discards. A live node knows
  * only about the messages that it sends or receives.
  */
-export interface Pulse {
+export interface MessagePulse {
   from: Hex
   to: Hex | '*'
   kind: 'announce' | 'vote' | 'finalise' | 'tx' | 'certificate'
@@ -450,7 +450,7 @@ export interface StorageView extends StoreUsage {
   /** The number of states in the in-memory cache, and the cache's hit and miss counts. */
   cache: { states: number; hits: number; misses: number }
   /** Current storage problems and the problems found at start-up. */
-  troubles: Missing[]
+  troubles: Limitation[]
 }
 
 export interface SnapshotView {
@@ -467,14 +467,14 @@ export interface SnapshotView {
 }
 
 /** A capability that this browser or origin lacks, with its effect and the remedy. */
-export interface Missing {
+export interface Limitation {
   what: string
   effect: string
   remedy: string
 }
 
 export interface NodeInfoView {
-  missing: Missing[]
+  missing: Limitation[]
   /** The multiaddrs at which this node can be reached. */
   addresses: string[]
   relays: { address: string; state: 'connecting' | 'connected' | 'failed'; error: string | null }[]
@@ -498,7 +498,7 @@ export interface NodeInfoView {
   knownRules: number
   validation: ValidationView
   /** How a light node synced to its head. Null on other nodes. */
-  light: LightWayView | null
+  light: LightSyncView | null
 }
 
 /** Counts of peer signatures since start-up, by where they were checked. */
@@ -512,7 +512,7 @@ export interface SignatureCountView {
 }
 
 /** The cost of a light node's sync to the head. */
-export interface LightWayView {
+export interface LightSyncView {
   /** Bytes received in replies from peers since start-up. */
   bytesRead: number
   /**
@@ -658,7 +658,7 @@ export interface AgentRunView {
    * The agent's meme, alliance and influence activity. Null for the default program, which has
    * none.
    */
-  social: SocialLife | null
+  social: SocialStatus | null
   metrics: ProducerMetrics
   /** The most recent attempts, newest first. */
   attempts: AttemptView[]
@@ -719,7 +719,7 @@ export interface Update {
   version: number
   slices: Partial<NodeSlices>
   events: EventView[]
-  pulses: Pulse[]
+  pulses: MessagePulse[]
   droppedPulses: number
 }
 

@@ -12,10 +12,10 @@ class SmallBuffer extends Uint8Array {
    * @returns the offset after the last byte written
    */
   writeUIntLE(value: number, offset: number, length: number): number {
-    let rest = value
+    let remaining = value
     for (let at = offset; at < offset + length; at++) {
-      this[at] = rest % 256
-      rest = Math.floor(rest / 256)
+      this[at] = remaining % 256
+      remaining = Math.floor(remaining / 256)
     }
     return offset + length
   }

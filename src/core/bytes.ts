@@ -19,16 +19,16 @@ export {
   utf8ToBytes as utf8
 }
 
-const hexForms = new WeakMap<Uint8Array, string>()
+const hexCache = new WeakMap<Uint8Array, string>()
 
 /**
  * Like `toHex`, but caches the result per array, so the array must never be modified afterwards.
  * Use it for hashes, keys and fields of decoded messages, which are repeatedly looked up by their
  * hex form.
  */
-export function hexOf(bytes: Uint8Array): string {
-  let hex = hexForms.get(bytes)
-  if (hex === undefined) hexForms.set(bytes, (hex = single(bytesToHex(bytes))))
+export function cachedHex(bytes: Uint8Array): string {
+  let hex = hexCache.get(bytes)
+  if (hex === undefined) hexCache.set(bytes, (hex = intern(bytesToHex(bytes))))
   return hex
 }
 
@@ -36,10 +36,10 @@ export function hexOf(bytes: Uint8Array): string {
  * Returns an interned copy of the string. JavaScript engines store each property name only once, so
  * a Map can compare such strings by address instead of character by character.
  */
-function single(text: string): string {
-  const named = Object.create(null) as Record<string, true>
-  named[text] = true
-  return Object.keys(named)[0]!
+function intern(text: string): string {
+  const holder = Object.create(null) as Record<string, true>
+  holder[text] = true
+  return Object.keys(holder)[0]!
 }
 
 /**

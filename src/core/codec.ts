@@ -27,14 +27,14 @@ export interface Schema<T> {
  */
 const MAX_MESSAGE_BYTES = 8 * MAX_BLOCK_BYTES
 /** Size of the scratch buffer. Longer values get their own buffer. */
-const BENCH_BYTES = 64 * 1024
+const SCRATCH_BYTES = 64 * 1024
 
 /**
  * Shared scratch buffer for encoding and decoding. Most values are a few hundred bytes long, and
  * for them allocating a buffer and a DataView costs more than the encoding. Results never share
  * memory with this buffer.
  */
-const bench: ByteViews = viewsOf(new Uint8Array(BENCH_BYTES))
+const scratch: ByteViews = viewsOf(new Uint8Array(SCRATCH_BYTES))
 
 function viewsOf(uint8Array: Uint8Array): ByteViews {
   return { uint8Array, dataView: new DataView(uint8Array.buffer, uint8Array.byteOffset, uint8Array.byteLength) }
@@ -42,33 +42,33 @@ function viewsOf(uint8Array: Uint8Array): ByteViews {
 
 export function encode<T>(schema: Schema<T>, value: T): Uint8Array {
   const size = schema.value_serializedSize(value)
-  if (size > BENCH_BYTES) return schema.serialize(value)
-  schema.value_serializeToBytes(bench, 0, value)
-  return bench.uint8Array.slice(0, size)
+  if (size > SCRATCH_BYTES) return schema.serialize(value)
+  schema.value_serializeToBytes(scratch, 0, value)
+  return scratch.uint8Array.slice(0, size)
 }
 
 /** Encodes `value` after a single prefix byte. */
-export function encodeBehind<T>(first: number, schema: Schema<T>, value: T): Uint8Array {
+export function encodeWithPrefix<T>(prefix: number, schema: Schema<T>, value: T): Uint8Array {
   const size = 1 + schema.value_serializedSize(value)
-  const written = size > BENCH_BYTES ? viewsOf(new Uint8Array(size)) : bench
-  written.uint8Array[0] = first
-  schema.value_serializeToBytes(written, 1, value)
-  return written === bench ? bench.uint8Array.slice(0, size) : written.uint8Array
+  const output = size > SCRATCH_BYTES ? viewsOf(new Uint8Array(size)) : scratch
+  output.uint8Array[0] = prefix
+  schema.value_serializeToBytes(output, 1, value)
+  return output === scratch ? scratch.uint8Array.slice(0, size) : output.uint8Array
 }
 
 /** Returns whether `value` encodes to exactly `bytes`. */
-function isWrittenAs<T>(schema: Schema<T>, value: T, bytes: Uint8Array): boolean {
+function encodesTo<T>(schema: Schema<T>, value: T, bytes: Uint8Array): boolean {
   if (schema.value_serializedSize(value) !== bytes.length) return false
-  const written = bytes.length > BENCH_BYTES ? viewsOf(new Uint8Array(bytes.length)) : bench
-  schema.value_serializeToBytes(written, 0, value)
-  for (let i = 0; i < bytes.length; i++) if (written.uint8Array[i] !== bytes[i]) return false
+  const output = bytes.length > SCRATCH_BYTES ? viewsOf(new Uint8Array(bytes.length)) : scratch
+  schema.value_serializeToBytes(output, 0, value)
+  for (let i = 0; i < bytes.length; i++) if (output.uint8Array[i] !== bytes[i]) return false
   return true
 }
 
 function read<T>(schema: Schema<T>, bytes: Uint8Array): T {
-  if (bytes.length > BENCH_BYTES) return schema.deserialize(bytes)
-  bench.uint8Array.set(bytes)
-  return schema.value_deserializeFromBytes(bench, 0, bytes.length)
+  if (bytes.length > SCRATCH_BYTES) return schema.deserialize(bytes)
+  scratch.uint8Array.set(bytes)
+  return schema.value_deserializeFromBytes(scratch, 0, bytes.length)
 }
 
 /**
@@ -81,14 +81,14 @@ export function decode<T>(schema: Schema<T>, bytes: Uint8Array, maxBytes: number
   if (bytes.length > maxBytes) return fail('too-large', `the data has ${bytes.length} bytes, but the limit is ${maxBytes}`)
   try {
     const value = read(schema, bytes)
-    return isWrittenAs(schema, value, bytes) ? ok(value) : fail('not-canonical')
+    return encodesTo(schema, value, bytes) ? ok(value) : fail('not-canonical')
   } catch (error) {
     return fail('malformed', error instanceof Error ? error.message : String(error))
   }
 }
 
 /** Decodes bytes that this node has encoded or validated earlier. A failure is a bug and throws. */
-export function decodeChecked<T>(schema: Schema<T>, bytes: Uint8Array): T {
+export function decodeTrusted<T>(schema: Schema<T>, bytes: Uint8Array): T {
   const decoded = decode(schema, bytes)
   assert(decoded.ok, 'previously validated bytes must decode')
   return decoded.value

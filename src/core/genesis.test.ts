@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { toHex } from './bytes'
 import { encode } from './codec'
 import { MEMBERSHIP_INVITED } from './consensus/validatorSet'
-import { checkGenesis, createGenesis, decodeGenesis, genesisState, shortestLeak } from './genesis'
-import { LONGEST_LEAK, MAX_GENESIS_AGENTS } from './limits'
+import { checkGenesis, createGenesis, decodeGenesis, genesisState, minLeakHeights } from './genesis'
+import { MAX_LEAK_HEIGHTS, MAX_GENESIS_AGENTS } from './limits'
 import { Genesis } from './schema'
 import { networkIdOf } from './signing'
 import { StateIndex } from './state/worldState'
@@ -34,8 +34,8 @@ describe('genesis validation', () => {
     ['a heartbeat lifetime shorter than an epoch', { epochLength: 8, heartbeatTtl: 7 }],
     ['a look-ahead of zero', { lookahead: 0 }],
     ['a look-ahead that is too long', { lookahead: 9 }],
-    ['a leak that starts before silent validators have left the set', { leakAfter: shortestLeak(genesis) - 1, minCommittee: 1 }],
-    ['a leak too long to fit in one catch-up reply', { leakAfter: LONGEST_LEAK + 1, minCommittee: 1 }],
+    ['a leak that starts before silent validators have left the set', { leakAfter: minLeakHeights(genesis) - 1, minCommittee: 1 }],
+    ['a leak too long to fit in one catch-up reply', { leakAfter: MAX_LEAK_HEIGHTS + 1, minCommittee: 1 }],
     ['a leak and a minimum committee size above 1', { leakAfter: 40, minCommittee: 4 }],
     ['both a leak and an authority', { leakAfter: 40, minCommittee: 1, authority: genesis.agents[0]!.publicKey }],
     ['an authority key of small order', { authority: new Uint8Array(32).fill(1, 0, 1) }],
@@ -54,7 +54,7 @@ describe('genesis validation', () => {
 
   it('accepts parameters at their minimum and maximum values', () => {
     expect(codeOf({})).toBe('ok')
-    for (const leakAfter of [shortestLeak(genesis), LONGEST_LEAK]) expect(codeOf({ leakAfter, minCommittee: 1 }), 'R12').toBe('ok')
+    for (const leakAfter of [minLeakHeights(genesis), MAX_LEAK_HEIGHTS]) expect(codeOf({ leakAfter, minCommittee: 1 }), 'R12').toBe('ok')
     expect(codeOf({ ...config({ blockIntervalMs: 100, slotMs: 20 }), epochLength: 1, heartbeatTtl: 1, membership: MEMBERSHIP_INVITED, minCommittee: 1 })).toBe(
       'ok'
     )

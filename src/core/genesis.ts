@@ -8,15 +8,15 @@ import { isAcceptableKey } from './crypto/ed25519'
 import { taggedHash } from './crypto/hash'
 import { assert, fail, ok } from './result'
 import type { Result } from './result'
-import { checkConfig, FAMILIES, familiesOf } from './families/registry'
-import { LONGEST_LEAK, MAX_LOOKAHEAD_EPOCHS } from './limits'
+import { checkConfig, FAMILIES, createFamilyResolver } from './families/registry'
+import { MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS } from './limits'
 import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from './schema'
 import type { ChainConfig, Plot } from './schema'
-import { committee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from './consensus/validatorSet'
+import { selectCommittee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from './consensus/validatorSet'
 import { networkIdOf } from './signing'
 import { newAgent } from './state/agents'
 import { RULES_VERSION, SHARE_RULES, STATE_VERSION } from './state/version'
-import { chainOf } from './state/orderedList'
+import { linkInKeyOrder } from './state/orderedList'
 import { WorldState } from './state/worldState'
 import type { StateIndex, StateView } from './state/worldState'
 import { decode } from './codec'
@@ -33,17 +33,17 @@ const DEFAULT_PENALTY = 100n
 const PLAYGROUND_INTERVAL_MS = 2000
 
 /** Parameters of networks that were opened under version 3 of the rules. */
-export const OLD_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
+export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
 /**
  * Parameters of a network whose authority issues a recovery checkpoint when validators leave. Such
  * a network needs only a short look-ahead, so a newcomer votes four to six blocks after it
  * registers.
  */
-export const CARRIES_ON = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
+export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
 
 /** Default parameters of a playground network. */
 const DEFAULT_PARAMETERS = {
-  ...CARRIES_ON,
+  ...RECOVERABLE_PARAMETERS,
   heartbeatTtl: 16,
   minCommittee: 4,
   leakAfter: 0,
@@ -64,13 +64,13 @@ export interface Founder {
 }
 
 /** The family of a new room unless another is chosen. Midnight is the simplest to explain. */
-const FIRST_FAMILY = 'midnight'
+const DEFAULT_FAMILY = 'midnight'
 
 /**
  * Returns `config`, or the first mode of the default family, with the playground's block interval.
  */
 export function playgroundConfig(config?: ChainConfig): ChainConfig {
-  const first = FAMILIES.find(({ name }) => name === FIRST_FAMILY)
+  const first = FAMILIES.find(({ name }) => name === DEFAULT_FAMILY)
   assert(first !== undefined, 'the default family must be registered')
   return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
 }
@@ -113,23 +113,23 @@ export function createGenesis(options: NetworkOptions): Genesis {
  * @returns the genesis, or the failure `bad-genesis` with the reason
  */
 export function checkGenesis(genesis: Genesis): Result<Genesis> {
-  const refuse = (detail: string) => fail('bad-genesis', detail)
-  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return refuse(`rules version ${genesis.schemaVersion} is not supported by this release`)
-  const bad = checkConfig(genesis.config)
-  if (bad !== null) return refuse(bad.detail)
-  if (genesis.epochLength < 1 || genesis.epochLength > 10_000) return refuse(`the epoch length must be from 1 to 10,000 blocks (got ${genesis.epochLength})`)
-  if (genesis.heartbeatTtl < genesis.epochLength) return refuse(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
-  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS) return refuse(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
-  const leak = checkLeak(genesis)
-  if (leak !== null) return refuse(leak)
-  if (!MEMBERSHIPS.includes(genesis.membership)) return refuse(`membership type ${genesis.membership} is unknown`)
-  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL) return refuse(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
-  if (genesis.agents.length === 0) return refuse('the genesis must list at least one agent')
+  const reject = (detail: string) => fail('bad-genesis', detail)
+  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return reject(`rules version ${genesis.schemaVersion} is not supported by this release`)
+  const configFailure = checkConfig(genesis.config)
+  if (configFailure !== null) return reject(configFailure.detail)
+  if (genesis.epochLength < 1 || genesis.epochLength > 10_000) return reject(`the epoch length must be from 1 to 10,000 blocks (got ${genesis.epochLength})`)
+  if (genesis.heartbeatTtl < genesis.epochLength) return reject(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
+  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS) return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
+  const leakError = checkLeak(genesis)
+  if (leakError !== null) return reject(leakError)
+  if (!MEMBERSHIPS.includes(genesis.membership)) return reject(`membership type ${genesis.membership} is unknown`)
+  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL) return reject(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
+  if (genesis.agents.length === 0) return reject('the genesis must list at least one agent')
   const keys = new Set(genesis.agents.map(agent => toHex(agent.publicKey)))
-  if (keys.size !== genesis.agents.length) return refuse('an agent is listed twice')
-  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey))) return refuse('the public key of an agent is not a valid Ed25519 key')
-  if (!isNobody(genesis.authority) && !isAcceptableKey(genesis.authority)) return refuse('the authority key is not a valid Ed25519 key')
-  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0)) return refuse('every plot must belong to a listed agent and be registered at height 0')
+  if (keys.size !== genesis.agents.length) return reject('an agent is listed twice')
+  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey))) return reject('the public key of an agent is not a valid Ed25519 key')
+  if (!isZeroKey(genesis.authority) && !isAcceptableKey(genesis.authority)) return reject('the authority key is not a valid Ed25519 key')
+  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0)) return reject('every plot must belong to a listed agent and be registered at height 0')
   return ok(genesis)
 }
 
@@ -137,19 +137,19 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
  * Returns the minimum leak length (R12). After this many heights, the validator sets of a branch no
  * longer contain any member that has been silent throughout.
  */
-export function shortestLeak({ heartbeatTtl, epochLength, lookahead }: Pick<Genesis, 'heartbeatTtl' | 'epochLength' | 'lookahead'>): number {
+export function minLeakHeights({ heartbeatTtl, epochLength, lookahead }: Pick<Genesis, 'heartbeatTtl' | 'epochLength' | 'lookahead'>): number {
   return heartbeatTtl + (lookahead + 2) * epochLength
 }
 
 function checkLeak(genesis: Genesis): string | null {
   const { leakAfter, minCommittee, authority } = genesis
   if (leakAfter === 0) return null
-  if (!isNobody(authority)) return 'a room can have an authority or a leak, but not both'
+  if (!isZeroKey(authority)) return 'a room can have an authority or a leak, but not both'
   // With a higher minimum, a set could fall back to its longest-registered member alone, while the
   // other members might still form a quorum.
   if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
-  const shortest = shortestLeak(genesis)
-  return leakAfter < shortest || leakAfter > LONGEST_LEAK ? `the leak must be from ${shortest} to ${LONGEST_LEAK} heights (got ${leakAfter})` : null
+  const minHeights = minLeakHeights(genesis)
+  return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS ? `the leak must be from ${minHeights} to ${MAX_LEAK_HEIGHTS} heights (got ${leakAfter})` : null
 }
 
 export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
@@ -158,7 +158,7 @@ export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
 }
 
 /** Returns whether the key is all zeros, which means that the network has no authority. */
-export function isNobody(key: Uint8Array): boolean {
+export function isZeroKey(key: Uint8Array): boolean {
   return key.every(byte => byte === 0)
 }
 
@@ -186,19 +186,19 @@ function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
   const seed = taggedHash('seed', networkId)
   const value = State.defaultValue()
   const records = genesis.agents.map(agent => ({ ...newAgent(agent.publicKey, agent.name, agent.balance, 0), deposit: agent.deposit, producer: 1 }))
-  const { first, next } = chainOf(records.map(({ publicKey }) => publicKey))
-  value.agents = { treasury: genesis.treasury, first, records: records.map((record, place) => ({ ...record, next: next[place]! })), plots: genesis.plots }
+  const { first, next } = linkInKeyOrder(records.map(({ publicKey }) => publicKey))
+  value.agents = { treasury: genesis.treasury, first, records: records.map((record, agentIndex) => ({ ...record, next: next[agentIndex]! })), plots: genesis.plots }
   value.blocks.schemaVersion = genesis.schemaVersion
   value.blocks.chain.timestamp = genesis.time
   value.blocks.chain.seed = seed
   // Heights 1 and 2 must rank their proposers with different beacon values, like all later heights.
   value.blocks.chain.previousSeed = taggedHash('seed', seed)
   value.blocks.config.active = genesis.config
-  const seats = [...committee(value.agents.records, genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }, 0, genesis)]
-  value.blocks.validators = { epoch: 0, sets: Array.from({ length: genesis.lookahead + 1 }, () => seats) }
+  const validators = [...selectCommittee(value.agents.records, genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }, 0, genesis)]
+  value.blocks.validators = { epoch: 0, sets: Array.from({ length: genesis.lookahead + 1 }, () => validators) }
   value.social.relationships = records.map(() => [])
   const state = WorldState.of(State.toViewDU(value), index)
-  const memory = familiesOf(genesis)(state).initialMemory(state)
+  const memory = createFamilyResolver(genesis)(state).initialMemory(state)
   if (memory.length === 0) return state
   const edit = state.edit()
   edit.memory = memory

@@ -50,7 +50,7 @@ export const MAX_PROVERS = 240
  * Size range of a plot that a user creates: the minimum takes a second to create, and the maximum
  * is the space that a room counts per owner by default.
  */
-export const PLOT_BYTES = { least: 1 << 20, most: 1 << 26 } as const
+export const PLOT_BYTES = { min: 1 << 20, max: 1 << 26 } as const
 /**
  * Maximum plot size for a server or miner, from version 6 of the rules: the Merkle path of one of
  * its leaves just fits in a claim.
@@ -59,7 +59,7 @@ export const LARGEST_PLOT_BYTES = 1 << 29
 /**
  * Maximum total size of one agent's plots: one plot entry is reserved for the small automatic plot.
  */
-export const MOST_SPACE_BYTES = (MAX_PLOTS_PER_OWNER - 1) * LARGEST_PLOT_BYTES
+export const MAX_AGENT_SPACE_BYTES = (MAX_PLOTS_PER_OWNER - 1) * LARGEST_PLOT_BYTES
 /**
  * Maximum plots registered on the chain: when the register is full, a new plot replaces one whose
  * owner is no longer present.
@@ -184,7 +184,7 @@ export const MAX_RANGE_BLOCKS = 64
  * Maximum length of a leak (R12), in heights: a returning node must receive the uncertified blocks
  * and the certificate that follows them in one reply.
  */
-export const LONGEST_LEAK = 56
+export const MAX_LEAK_HEIGHTS = 56
 /** Maximum bodies in one request: this covers the proposals of one height in a small room. */
 export const MAX_BODY_REQUEST = 16
 /**
@@ -225,12 +225,12 @@ export const MAX_PROPOSALS_PER_HEIGHT = 256
  * voted for: while a partition heals, an honest proposer may build one block on each parent that it
  * switches to.
  */
-export const MAX_PROPOSALS_OF_ONE = 16
+export const MAX_PROPOSALS_PER_PROPOSER = 16
 /**
  * Maximum blocks by one proposer on one parent: an honest proposer makes one, and two are enough to
  * prove equivocation.
  */
-export const MAX_TWINS = 2
+export const MAX_EQUIVOCATING_BLOCKS = 2
 /**
  * Maximum announcements waiting for an unknown parent: the oldest is dropped first and can be
  * requested again.
@@ -255,7 +255,7 @@ export const MAX_MEMPOOL_PER_SENDER = 64
  * Number of final blocks whose state and header stay in memory, for the block tree in the UI and
  * for peers that are slightly behind.
  */
-export const KEPT_FINAL_BLOCKS = 64
+export const RETAINED_FINAL_BLOCKS = 64
 /**
  * Maximum age of evidence, in blocks: the state stores this many recent block hashes, so older
  * headers cannot be matched to the chain.
@@ -272,7 +272,7 @@ export const LATE_OPINION_HEIGHTS = 8
  * Number of past epochs whose validator sets are retained: they verify the certificates of recent
  * heights. Older certificates arrive with the range of blocks that contains them.
  */
-export const KEPT_EPOCHS = 16
+export const RETAINED_EPOCHS = 16
 /**
  * Maximum transactions submitted to a peer in one request: 16 of the largest stay below the message
  * size limit.
@@ -312,7 +312,7 @@ export const MAX_WITNESS_REPLY = 2 * 1024 * 1024
  * Maximum record indices that a witness lists: this covers every agent that 512 transactions can
  * touch.
  */
-export const MAX_WITNESS_PLACES = 1 << 14
+export const MAX_WITNESS_INDICES = 1 << 14
 /** Maximum layers in a meme: a longer list of layers would be unreadable on a phone. */
 export const MAX_LAYERS = 24
 /**

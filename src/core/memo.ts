@@ -3,10 +3,10 @@
  * the argument is alive. Neither the argument nor the result may be modified.
  */
 export function memo<K extends object, V extends NonNullable<unknown> | null>(compute: (key: K) => V): (key: K) => V {
-  const known = new WeakMap<K, V>()
+  const cache = new WeakMap<K, V>()
   return key => {
-    let value = known.get(key)
-    if (value === undefined) known.set(key, (value = compute(key)))
+    let value = cache.get(key)
+    if (value === undefined) cache.set(key, (value = compute(key)))
     return value
   }
 }

@@ -14,10 +14,10 @@ function sha(tag: string, ...parts: Uint8Array[]): Buffer {
   for (const part of parts) hash.update(part)
   return hash.digest()
 }
-function naive(values: Uint8Array[]): Buffer {
+function referenceRoot(values: Uint8Array[]): Buffer {
   if (values.length === 1) return sha('merkle-leaf', values[0]!)
   const half = values.length / 2
-  return sha('merkle-node', naive(values.slice(0, half)), naive(values.slice(half)))
+  return sha('merkle-node', referenceRoot(values.slice(0, half)), referenceRoot(values.slice(half)))
 }
 
 describe('Merkle trees', () => {
@@ -31,7 +31,7 @@ describe('Merkle trees', () => {
 
   it.each([1, 2, 4, 8, 64, 512])('computes the same root for %i values by tree, by streaming and by naive recursion', count => {
     const values = valuesOf(count)
-    expect(toHex(rootOf(treeOf(values)))).toBe(naive(values).toString('hex'))
+    expect(toHex(rootOf(treeOf(values)))).toBe(referenceRoot(values).toString('hex'))
     expect(merkleRoot(count, index => values[index]!)).toEqual(rootOf(treeOf(values)))
   })
 

@@ -31,11 +31,11 @@ function leafHash(value: Uint8Array): Uint8Array {
  * thousands of pairs.
  */
 const pairMessage = concat(Uint8Array.of(TAG_NODE.length), utf8(TAG_NODE), new Uint8Array(2 * HASH_BYTES))
-const LEFT_AT = 1 + TAG_NODE.length
+const LEFT_OFFSET = 1 + TAG_NODE.length
 
 function pairHash(left: Uint8Array, right: Uint8Array): Uint8Array {
-  pairMessage.set(left, LEFT_AT)
-  pairMessage.set(right, LEFT_AT + HASH_BYTES)
+  pairMessage.set(left, LEFT_OFFSET)
+  pairMessage.set(right, LEFT_OFFSET + HASH_BYTES)
   return sha256(pairMessage)
 }
 
@@ -56,11 +56,11 @@ export function merkleTree(count: number, valueAt: (index: number) => Uint8Array
   assert(isPowerOfTwo(count), 'the number of values in a Merkle tree must be a power of two')
   const nodes = new Uint8Array(2 * count * HASH_BYTES)
   for (let index = 0; index < count; index++) nodes.set(leafHash(valueAt(index)), (count + index) * HASH_BYTES)
-  return joined(nodes, count)
+  return buildInnerNodes(nodes, count)
 }
 
 /** Computes all nodes above the bottom row, which the caller has filled. */
-function joined(nodes: Uint8Array, count: number): MerkleTree {
+function buildInnerNodes(nodes: Uint8Array, count: number): MerkleTree {
   for (let number = count - 1; number >= 1; number--) nodes.set(pairHash(nodeAt(nodes, 2 * number), nodeAt(nodes, 2 * number + 1)), number * HASH_BYTES)
   return { nodes, count }
 }
@@ -69,12 +69,12 @@ function joined(nodes: Uint8Array, count: number): MerkleTree {
  * Builds the upper part of a tree from the roots of its subtrees.
  * @param roots the concatenated roots; their number must be a power of two
  */
-export function nodesAbove(roots: Uint8Array): MerkleTree {
+export function treeFromRoots(roots: Uint8Array): MerkleTree {
   const count = roots.length / HASH_BYTES
   assert(isPowerOfTwo(count), 'the number of subtree roots must be a power of two')
   const nodes = new Uint8Array(2 * count * HASH_BYTES)
   nodes.set(roots, count * HASH_BYTES)
-  return joined(nodes, count)
+  return buildInnerNodes(nodes, count)
 }
 
 export function rootOf(tree: MerkleTree): Uint8Array {
@@ -84,13 +84,13 @@ export function rootOf(tree: MerkleTree): Uint8Array {
 /** Computes only the root, holding one node per level in memory. */
 export function merkleRoot(count: number, valueAt: (index: number) => Uint8Array): Uint8Array {
   assert(isPowerOfTwo(count), 'the number of values in a Merkle tree must be a power of two')
-  const waiting: Uint8Array[] = []
+  const stack: Uint8Array[] = []
   for (let index = 0; index < count; index++) {
     let node = leafHash(valueAt(index))
-    for (let pairs = index; pairs % 2 === 1; pairs = (pairs - 1) / 2) node = pairHash(waiting.pop()!, node)
-    waiting.push(node)
+    for (let pairs = index; pairs % 2 === 1; pairs = (pairs - 1) / 2) node = pairHash(stack.pop()!, node)
+    stack.push(node)
   }
-  return waiting[0]!
+  return stack[0]!
 }
 
 /**
@@ -109,11 +109,11 @@ export function merklePath(tree: MerkleTree, index: number): Uint8Array[] {
  * expected height.
  */
 export function rootFromPath(value: Uint8Array, index: number, siblings: readonly Uint8Array[]): Uint8Array {
-  let place = index
+  let position = index
   let node = leafHash(value)
   for (const sibling of siblings) {
-    node = place % 2 === 0 ? pairHash(node, sibling) : pairHash(sibling, node)
-    place = Math.floor(place / 2)
+    node = position % 2 === 0 ? pairHash(node, sibling) : pairHash(sibling, node)
+    position = Math.floor(position / 2)
   }
   return node
 }

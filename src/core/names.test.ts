@@ -9,7 +9,7 @@ import { TYPED_TEXT } from './testing/typedText'
 /**
  * Asserts that the text is either rejected as `bad-name` or accepted as a name that round-trips.
  */
-function judge(text: string): void {
+function expectRejectedOrRoundTrips(text: string): void {
   const checked = checkName(text)
   if (!checked.ok) {
     expect(checked.code).toBe('bad-name')
@@ -41,7 +41,7 @@ describe('name validation and encoding', () => {
   })
 
   it('either rejects a text or round-trips it through bytes', () => {
-    fc.assert(fc.property(fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })), judge), { numRuns: 1000 })
+    fc.assert(fc.property(fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })), expectRejectedOrRoundTrips), { numRuns: 1000 })
   })
 
   it('decodes 32 bytes to a name only if they are its canonical encoding', () => {
@@ -71,9 +71,9 @@ describe('name validation and encoding', () => {
     fc.assert(
       fc.property(fc.gen(), g => {
         const text = make(below => g(fc.nat, { max: below - 1 }))
-        judge(text)
-        const taken = verdict === 'plain' && utf8(text).length <= MAX_NAME_BYTES
-        if (verdict !== 'open') expect(checkName(text)).toMatchObject(taken ? { ok: true, value: text } : { ok: false })
+        expectRejectedOrRoundTrips(text)
+        const isAccepted = verdict === 'plain' && utf8(text).length <= MAX_NAME_BYTES
+        if (verdict !== 'open') expect(checkName(text)).toMatchObject(isAccepted ? { ok: true, value: text } : { ok: false })
       })
     )
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pastedBlock, pastedHex, pastedJson } from './pasted'
+import { parsePastedBlock, cleanPastedHex, extractPastedJson } from './pasted'
 
 const HASH = '574236e6'.repeat(8)
 
@@ -15,8 +15,8 @@ describe('cleanPastedHex', () => {
     `> ${HASH.slice(0, 40)}\n> ${HASH.slice(40)}`,
     `${HASH.slice(0, 32)} ${HASH.slice(32)}`,
     `\u200b${HASH}\ufeff`
-  ])('extracts the hash from %j', text => expect(pastedHex(text)).toBe(HASH))
-  it('keeps characters that are not hex digits', () => expect(pastedHex('5742 zz')).toBe('5742zz'))
+  ])('extracts the hash from %j', text => expect(cleanPastedHex(text)).toBe(HASH))
+  it('keeps characters that are not hex digits', () => expect(cleanPastedHex('5742 zz')).toBe('5742zz'))
 })
 
 describe('extractPastedJson', () => {
@@ -30,8 +30,8 @@ describe('extractPastedJson', () => {
     ['with curly quotes from a word processor', TEXT.replaceAll('“Z”', 'Z').replaceAll('"', '”')],
     ['with a line break inside the secret key', TEXT.replace(HASH, `${HASH.slice(0, 20)}\r\n${HASH.slice(20)}`)],
     ['followed by a full stop', `${TEXT}.`]
-  ])('extracts an object %s', (_, text) => expect(JSON.parse(pastedJson(text))).toEqual(text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }))
-  it('returns the input unchanged if it contains no object', () => expect(pastedJson('> hello {')).toBe('> hello {'))
+  ])('extracts an object %s', (_, text) => expect(JSON.parse(extractPastedJson(text))).toEqual(text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }))
+  it('returns the input unchanged if it contains no object', () => expect(extractPastedJson('> hello {')).toBe('> hello {'))
 })
 
 describe('parsePastedBlock', () => {
@@ -50,5 +50,5 @@ describe('parsePastedBlock', () => {
     ['Moth', null],
     ['', null],
     ['abc', null]
-  ])('parses %j as a height, a hash or null', (text, name) => expect(pastedBlock(text)).toBe(name))
+  ])('parses %j as a height, a hash or null', (text, name) => expect(parsePastedBlock(text)).toBe(name))
 })

@@ -7,16 +7,16 @@
  * Characters to remove around and between digits: whitespace, invisible characters, quotation
  * marks, brackets and emphasis markers.
  */
-const AROUND = /[\s\u200b-\u200f\u2060\ufeff"'`´“”„‘’<>()[\]*_]/g
+const DECORATION = /[\s\u200b-\u200f\u2060\ufeff"'`´“”„‘’<>()[\]*_]/g
 const SENTENCE_END = /[.,;:!?…]+$/
 
 /**
  * Reduces a pasted key, hash or id to bare lower-case hex digits. Other characters stay in the
  * result, so the caller must still validate it.
  */
-export const pastedHex = (text: string): string => text.replace(AROUND, '').replace(SENTENCE_END, '').replace(/^0x/i, '').toLowerCase()
+export const cleanPastedHex = (text: string): string => text.replace(DECORATION, '').replace(SENTENCE_END, '').replace(/^0x/i, '').toLowerCase()
 
-const parses = (text: string): boolean => {
+const isJson = (text: string): boolean => {
   try {
     JSON.parse(text)
     return true
@@ -29,25 +29,25 @@ const parses = (text: string): boolean => {
  * Extracts a JSON object from a code fence, a quoted email or surrounding prose.
  * @returns the object's JSON text, or the unchanged input if it contains no valid object
  */
-export function pastedJson(text: string): string {
-  if (parses(text)) return text
+export function extractPastedJson(text: string): string {
+  if (isJson(text)) return text
   const bare = text.replace(/^[>\s\u200b\ufeff]*>/gm, '')
   const object = bare.slice(bare.indexOf('{'), bare.lastIndexOf('}') + 1)
   // Email clients wrap long lines, even inside strings, and word processors make quotes curly.
   const joined = object.replace(/\r?\n\s*/g, '')
-  return [object, joined, joined.replace(/[“”„]/g, '"')].find(parses) ?? text
+  return [object, joined, joined.replace(/[“”„]/g, '"')].find(isJson) ?? text
 }
 
 /**
  * Parses a block reference such as `#12`, `Block 12`, `0x…`, `574236e6…` or a link to a block.
  * @returns a height, the hex digits of a hash or hash prefix, or null
  */
-export function pastedBlock(text: string): number | string | null {
+export function parsePastedBlock(text: string): number | string | null {
   const name = text
     .trim()
     .replace(/^.*\/block\//, '')
     .replace(/^block\b/i, '')
-  const digits = pastedHex(name).replace(/^#/, '')
+  const digits = cleanPastedHex(name).replace(/^#/, '')
   // A truncated hash may consist of decimal digits only, so a trailing ellipsis rules out a height.
   if (/^\d{1,10}$/.test(digits) && !/(?:…|\.\.\.)\W*$/.test(name)) return Number(digits)
   return /^[0-9a-f]{4,64}$/.test(digits) ? digits : null

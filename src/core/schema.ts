@@ -226,27 +226,27 @@ export type Vote = ValueOf<typeof Vote>
  * The signer abstains from `height` until it accepts a recovery checkpoint at or above `until`
  * (R13).
  */
-export const REST_BEGINS = 1
+export const ABSTENTION_BEGIN = 1
 /** A validator that abstained has returned and asks the authority for permission to vote again. */
-export const REST_RETURNS = 2
+export const ABSTENTION_RELEASE_REQUEST = 2
 /**
  * The authority releases the validator `about` from its abstention. The release applies once that
  * validator has the final block at height `until`.
  */
-export const REST_OVER = 3
+export const ABSTENTION_RELEASE = 3
 /**
  * The authority asks all validators to abstain until there is a recovery checkpoint at or above
  * `until`.
  */
-export const REST_CALL = 4
+export const ABSTENTION_CALL = 4
 
 /**
  * A message of the abstention protocol (R13); `what` is one of the `ABSTENTION_*` values. `number`
  * makes repeated messages distinct so that gossip does not drop them, and a reply carries the
  * number of its request. The signature covers the domain tag, the network id and all other fields.
  */
-export const Rest = new ContainerType({ what: U8, height: U32, until: U32, number: U32, about: Bytes32, signer: Bytes32, signature: Bytes64 })
-export type Rest = ValueOf<typeof Rest>
+export const AbstentionMessage = new ContainerType({ what: U8, height: U32, until: U32, number: U32, about: Bytes32, signer: Bytes32, signature: Bytes64 })
+export type AbstentionMessage = ValueOf<typeof AbstentionMessage>
 
 const VoteSignature = new ContainerType({ voter: Bytes32, signature: Bytes64 })
 

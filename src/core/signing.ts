@@ -9,7 +9,7 @@ import { sha256, taggedHash } from './crypto/hash'
 import type { Signer } from './crypto/ed25519'
 import { encode } from './codec'
 import { memo } from './memo'
-import { ChainConfig, Genesis, Header, Opinion, Presence, Rest, Transaction, UnsignedTransaction } from './schema'
+import { ChainConfig, Genesis, Header, Opinion, Presence, AbstentionMessage, Transaction, UnsignedTransaction } from './schema'
 import type { RecordClaim, Vote } from './schema'
 
 const TAG_PROPOSAL = utf8('quorumble/proposal/1')
@@ -19,7 +19,7 @@ const TAG_CONFIG = utf8('quorumble/config/1')
 const TAG_PRESENCE = utf8('quorumble/presence/1')
 const TAG_CLAIM = utf8('quorumble/claim/1')
 const TAG_OPINION = utf8('quorumble/opinion/1')
-const TAG_REST = utf8('quorumble/rest/1')
+const TAG_ABSTENTION = utf8('quorumble/rest/1')
 
 export const networkIdOf = memo((genesis: Genesis) => taggedHash('genesis', encode(Genesis, genesis)))
 
@@ -35,8 +35,8 @@ export function agentIdOf(publicKey: Uint8Array): Uint8Array {
 const blockHashes = new WeakMap<Header, { networkId: Uint8Array; hash: Uint8Array }>()
 
 export function blockHash(networkId: Uint8Array, header: Header): Uint8Array {
-  const known = blockHashes.get(header)
-  if (known !== undefined && equalBytes(known.networkId, networkId)) return known.hash
+  const cached = blockHashes.get(header)
+  if (cached !== undefined && equalBytes(cached.networkId, networkId)) return cached.hash
   const hash = taggedHash('block', networkId, encode(Header, header))
   blockHashes.set(header, { networkId, hash })
   return hash
@@ -73,8 +73,8 @@ export function opinionBytes(networkId: Uint8Array, opinion: Omit<Opinion, 'sign
   return concat(TAG_OPINION, networkId, encode(Opinion, { ...opinion, signature: new Uint8Array(64) }))
 }
 
-export function restBytes(networkId: Uint8Array, rest: Omit<Rest, 'signature'>): Uint8Array {
-  return concat(TAG_REST, networkId, encode(Rest, { ...rest, signature: new Uint8Array(64) }))
+export function abstentionBytes(networkId: Uint8Array, abstention: Omit<AbstentionMessage, 'signature'>): Uint8Array {
+  return concat(TAG_ABSTENTION, networkId, encode(AbstentionMessage, { ...abstention, signature: new Uint8Array(64) }))
 }
 
 /** Returns the bytes that an agent signs to make a claim about its own record. */
@@ -95,9 +95,9 @@ export function signOpinion(networkId: Uint8Array, opinion: Omit<Opinion, 'agent
   return { ...own, signature: signer.sign(opinionBytes(networkId, own)) }
 }
 
-export function signRest(networkId: Uint8Array, rest: Omit<Rest, 'signer' | 'signature'>, signer: Signer): Rest {
-  const own = { ...rest, signer: signer.publicKey }
-  return { ...own, signature: signer.sign(restBytes(networkId, own)) }
+export function signAbstention(networkId: Uint8Array, abstention: Omit<AbstentionMessage, 'signer' | 'signature'>, signer: Signer): AbstentionMessage {
+  const own = { ...abstention, signer: signer.publicKey }
+  return { ...own, signature: signer.sign(abstentionBytes(networkId, own)) }
 }
 
 /** Returns the content hash that is used to detect duplicate raw messages. */

@@ -22,4 +22,4 @@ export const PAGE_PARTS = 256
  * Returns the leaf function that a new plot must use.
  * @param requiresPages whether the current rules require plots made of pages
  */
-export const leafFunctionFor = (asksForPages: boolean): number => (asksForPages ? PAGE_FUNCTION : LEAF_FUNCTION)
+export const leafFunctionFor = (requiresPages: boolean): number => (requiresPages ? PAGE_FUNCTION : LEAF_FUNCTION)

@@ -52,11 +52,11 @@ export class RecordListType<E extends CompositeType<any, any, any>> extends List
 }
 
 /** Size of a chunk, the leaf of every SSZ tree. */
-const CHUNK = 32
-const rootBytes = new Uint8Array(CHUNK)
+const CHUNK_BYTES = 32
+const rootBytes = new Uint8Array(CHUNK_BYTES)
 
 /** The library's private method that builds the full subtree of a value, which proofs need. */
-interface Treeing<T> {
+interface SubtreeBuilder<T> {
   valueToTree(value: T): Node
 }
 
@@ -88,7 +88,7 @@ class RecordNode<T> extends BranchNodeStruct<T> {
 export class RecordType<Fields extends Record<string, Type<any>>> extends ContainerNodeStructType<Fields> {
   readonly #chunks = { uint8Array: this.blocksBuffer, dataView: new DataView(this.blocksBuffer.buffer, this.blocksBuffer.byteOffset) }
 
-  readonly #toTree = (value: ValueOfFields<Fields>): Node => (this as unknown as Treeing<ValueOfFields<Fields>>).valueToTree(value)
+  readonly #toTree = (value: ValueOfFields<Fields>): Node => (this as unknown as SubtreeBuilder<ValueOfFields<Fields>>).valueToTree(value)
 
   override value_toTree(value: ValueOfFields<Fields>): Node {
     return new RecordNode(this, this.#toTree, value)
@@ -103,9 +103,9 @@ export class RecordType<Fields extends Record<string, Type<any>>> extends Contai
     this.blocksBuffer.fill(0)
     this.fieldsEntries.forEach(({ fieldName, fieldType }, i) => {
       // A number or byte vector that fits in one chunk is its own root, padded with zeros.
-      if (fieldType.isBasic || (fieldType instanceof ByteVectorType && fieldType.lengthBytes <= CHUNK))
-        fieldType.value_serializeToBytes(this.#chunks, i * CHUNK, value[fieldName])
-      else fieldType.hashTreeRootInto(value[fieldName], this.blocksBuffer, i * CHUNK)
+      if (fieldType.isBasic || (fieldType instanceof ByteVectorType && fieldType.lengthBytes <= CHUNK_BYTES))
+        fieldType.value_serializeToBytes(this.#chunks, i * CHUNK_BYTES, value[fieldName])
+      else fieldType.hashTreeRootInto(value[fieldName], this.blocksBuffer, i * CHUNK_BYTES)
     })
     return this.blocksBuffer
   }

@@ -9,7 +9,7 @@ import { fromUtf8 } from './bytes'
  * Control characters, direction marks and overrides, invisible operators and the byte order mark.
  * The emoji joiner (U+200D) is allowed.
  */
-const HIDDEN: readonly (readonly [from: number, to: number])[] = [
+const HIDDEN_RANGES: readonly (readonly [from: number, to: number])[] = [
   [0x00, 0x1f],
   [0x7f, 0x9f],
   [0x200b, 0x200c],
@@ -27,10 +27,10 @@ const NEW_LINE = 0x0a
  * @param allowsNewlines whether the text may contain line breaks
  * @returns false if the text is empty, too long or not UTF-8, or if it contains hidden characters
  */
-export function isText(bytes: Uint8Array, maxCharacters: number, lines = false): boolean {
+export function isValidText(bytes: Uint8Array, maxCharacters: number, allowsNewlines = false): boolean {
   const text = fromUtf8(bytes)
   if (text === null || text.length === 0) return false
-  const points = Array.from(text, character => character.codePointAt(0)!)
-  if (points.length > maxCharacters) return false
-  return points.every(point => (lines && point === NEW_LINE) || !HIDDEN.some(([from, to]) => point >= from && point <= to))
+  const codePoints = Array.from(text, character => character.codePointAt(0)!)
+  if (codePoints.length > maxCharacters) return false
+  return codePoints.every(codePoint => (allowsNewlines && codePoint === NEW_LINE) || !HIDDEN_RANGES.some(([from, to]) => codePoint >= from && codePoint <= to))
 }

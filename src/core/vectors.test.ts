@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest'
 import { fromHex } from './bytes'
 import { ECVRF } from './crypto/vrfScheme'
 import { midnightVectors } from './testing/midnightVectors'
-import { tagged, u32 } from '../../scripts/lib/plainHash'
+import { referenceTaggedHash, u32 } from '../../scripts/lib/plainHash'
 
 const FILE = new URL('../../vectors/midnight.json', import.meta.url)
 /**
  * Running this test file with `UPDATE_VECTORS=1` rewrites the vector file. Do that only for a
  * deliberate protocol change.
  */
-const fresh = `${JSON.stringify(midnightVectors(), null, 2)}\n`
-if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
+const generated = `${JSON.stringify(midnightVectors(), null, 2)}\n`
+if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, generated)
 
 interface BlockVector {
   height: number
@@ -50,8 +50,8 @@ const powerOf = (publicKey: string) => POWER[vectors.agents.find(agent => agent.
  * ticket's owner.
  */
 function leaderOf(seed: string, candidates: { publicKey: string; weight: number }[]): string {
-  const line = [...candidates].sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1)).flatMap(({ publicKey, weight }) => Array<string>(weight).fill(publicKey))
-  return line[Number((BigInt(`0x${tagged('leader', seed)}`) * BigInt(line.length)) / (1n << 256n))]!
+  const tickets = [...candidates].sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1)).flatMap(({ publicKey, weight }) => Array<string>(weight).fill(publicKey))
+  return tickets[Number((BigInt(`0x${referenceTaggedHash('leader', seed)}`) * BigInt(tickets.length)) / (1n << 256n))]!
 }
 
 const weighted = (block: BlockVector) => block.ranking.map(({ publicKey }) => ({ publicKey, weight: Math.max(1, powerOf(publicKey)[0]) }))
@@ -59,8 +59,8 @@ const bytes = (hex: string) => fromHex(hex)!
 
 describe('midnight golden vectors', () => {
   it('generates exactly the stored file, and the same bytes on a second run', () => {
-    expect(stored).toBe(fresh)
-    expect(`${JSON.stringify(midnightVectors(), null, 2)}\n`).toBe(fresh)
+    expect(stored).toBe(generated)
+    expect(`${JSON.stringify(midnightVectors(), null, 2)}\n`).toBe(generated)
   })
 
   it('covers twelve heights in each of the four modes', () => {
@@ -70,22 +70,22 @@ describe('midnight golden vectors', () => {
 
   it('derives the network id and agent ids with the tagged hashes in PROTOCOL.md', () => {
     for (const { genesis, networkId, genesisSeed } of vectors.chains) {
-      expect(tagged('genesis', genesis)).toBe(networkId)
-      expect(tagged('seed', networkId)).toBe(genesisSeed)
+      expect(referenceTaggedHash('genesis', genesis)).toBe(networkId)
+      expect(referenceTaggedHash('seed', networkId)).toBe(genesisSeed)
     }
-    for (const { publicKey, agentId } of vectors.agents) expect(tagged('agent', publicKey).slice(0, 40)).toBe(agentId)
+    for (const { publicKey, agentId } of vectors.agents) expect(referenceTaggedHash('agent', publicKey).slice(0, 40)).toBe(agentId)
   })
 
   it('derives each beacon value only from the previous value, the proposer’s VRF output and the height', () => {
     for (const { networkId, genesisSeed, blocks } of vectors.chains) {
       let seed = genesisSeed
-      let previous = tagged('seed', seed)
+      let previous = referenceTaggedHash('seed', seed)
       for (const block of blocks) {
         expect(block.rankSeed, `height ${block.height} must rank by the beacon of two heights earlier`).toBe(previous)
-        const alpha = bytes(tagged('vrf', networkId, u32(block.height), seed))
+        const alpha = bytes(referenceTaggedHash('vrf', networkId, u32(block.height), seed))
         expect(ECVRF.verify(bytes(block.proposer), alpha, bytes(block.vrf))).toEqual(bytes(block.vrfOutput))
         previous = seed
-        seed = tagged('seed', seed, block.vrfOutput, u32(block.height))
+        seed = referenceTaggedHash('seed', seed, block.vrfOutput, u32(block.height))
         expect(block.seed).toBe(seed)
       }
     }
@@ -93,18 +93,18 @@ describe('midnight golden vectors', () => {
 
   it('ranks proposers by the ticket H("rank", rank seed, proposer), after the leader if there is one (R1)', () => {
     for (const { mode, genesisSeed, blocks } of vectors.chains) {
-      const leaders = [leaderOf(tagged('seed', genesisSeed), weighted(blocks[0]!)), leaderOf(genesisSeed, weighted(blocks[0]!))]
+      const leaders = [leaderOf(referenceTaggedHash('seed', genesisSeed), weighted(blocks[0]!)), leaderOf(genesisSeed, weighted(blocks[0]!))]
       const led: string[] = []
       for (const block of blocks) {
         const { ranking, rankSeed, proposer, rank } = block
         const order = ranking
-          .map(({ publicKey }) => ({ publicKey, ticket: tagged('rank', rankSeed, publicKey) }))
+          .map(({ publicKey }) => ({ publicKey, ticket: referenceTaggedHash('rank', rankSeed, publicKey) }))
           .sort((a, b) => (a.ticket < b.ticket ? -1 : 1))
         const leader = leaders.shift()!
         const hasLeader = (mode === 1 || mode === 3) && order.some(({ publicKey }) => publicKey === leader)
         if (hasLeader) led.push(leader)
         const expected = hasLeader
-          ? [{ publicKey: leader, ticket: tagged('leader', rankSeed) }, ...order.filter(({ publicKey }) => publicKey !== leader)]
+          ? [{ publicKey: leader, ticket: referenceTaggedHash('leader', rankSeed) }, ...order.filter(({ publicKey }) => publicKey !== leader)]
           : order
         expect(ranking, `mode ${mode}, height ${block.height}`).toEqual(expected)
         expect(ranking[rank]!.publicKey).toBe(proposer)
@@ -127,7 +127,7 @@ describe('midnight golden vectors', () => {
 
   it('picks the expected lottery leader for draws from the lowest to the highest', () => {
     for (const { seed, draw, candidates, leader } of vectors.lottery) {
-      expect(tagged('leader', seed)).toBe(draw)
+      expect(referenceTaggedHash('leader', seed)).toBe(draw)
       expect(leaderOf(seed, candidates)).toBe(leader)
     }
     expect(new Set(vectors.lottery.map(({ draw }) => draw.slice(0, 2)))).toEqual(new Set(['00', '3f', '7f', '80', 'c0', 'ff']))

@@ -12,7 +12,7 @@ import type { MessageName } from './wire'
 
 const NAMES = Object.keys(MESSAGES) as MessageName[]
 const SCHEMAS = { Announce, Block, Certificate, Genesis, Header, Presence, State, Transaction, Vote }
-const DOORS: Record<string, MessageName[]> = {
+const CHANNELS: Record<string, MessageName[]> = {
   gossip: NAMES.filter(name => MESSAGES[name].id < 32),
   request: NAMES.filter(name => MESSAGES[name].id >= 32 && MESSAGES[name].id < 64),
   reply: NAMES.filter(name => MESSAGES[name].id >= 64)
@@ -109,9 +109,9 @@ describe('message kinds', () => {
 
   it('rejects a message on the wrong channel by its first byte', () => {
     for (const name of NAMES) {
-      for (const [door, allowed] of Object.entries(DOORS)) {
+      for (const [channel, allowed] of Object.entries(CHANNELS)) {
         const decoded = decodeMessage(Uint8Array.of(MESSAGES[name].id), allowed)
-        expect(decoded.ok, `${name} on the ${door} channel`).toBe(false)
+        expect(decoded.ok, `${name} on the ${channel} channel`).toBe(false)
         if (!decoded.ok && !allowed.includes(name)) expect(decoded.code).toBe('unexpected-kind')
       }
     }

@@ -3,7 +3,7 @@
  * of that kind's schema. Gossip kinds start at 1, requests at 32 and replies at 64, so a message on
  * the wrong channel is rejected by its first byte.
  */
-import { decode, encodeBehind } from './codec'
+import { decode, encodeWithPrefix } from './codec'
 import type { Schema } from './codec'
 import { StateHeaderReply, StateHeaderRequest } from './light/schema'
 import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from './limits'
@@ -23,7 +23,7 @@ import {
   Presence,
   RangeReply,
   RangeRequest,
-  Rest,
+  AbstentionMessage,
   RoundsReply,
   RoundsRequest,
   SubmitReply,
@@ -50,7 +50,7 @@ export const MESSAGES = {
   presence: { id: 4, schema: Presence, maxBytes: 192 },
   certificate: { id: 5, schema: Certificate, maxBytes: 16 * 1024 },
   opinion: { id: 6, schema: Opinion, maxBytes: 192 },
-  rest: { id: 7, schema: Rest, maxBytes: 160 },
+  rest: { id: 7, schema: AbstentionMessage, maxBytes: 160 },
   helloRequest: { id: 32, schema: Hello, maxBytes: 192 },
   bodiesRequest: { id: 33, schema: BodiesRequest, maxBytes: 1024 },
   rangeRequest: { id: 34, schema: RangeRequest, maxBytes: 16 },
@@ -88,11 +88,11 @@ type ValueOfSchema<S> = S extends { deserialize(bytes: Uint8Array): infer T } ? 
 export type Message = { [N in MessageName]: { kind: N; value: ValueOfSchema<(typeof MESSAGES)[N]['schema']> } }[MessageName]
 export type MessageOf<N extends MessageName> = Extract<Message, { kind: N }>
 
-const byId = new Map<number, MessageName>(Object.entries(MESSAGES).map(([name, { id }]) => [id, name as MessageName]))
+const namesById = new Map<number, MessageName>(Object.entries(MESSAGES).map(([name, { id }]) => [id, name as MessageName]))
 
 export function encodeMessage<N extends MessageName>(kind: N, value: MessageOf<N>['value']): Uint8Array {
   const { id, schema } = MESSAGES[kind]
-  return encodeBehind(id, schema as unknown as Schema<typeof value>, value)
+  return encodeWithPrefix(id, schema as unknown as Schema<typeof value>, value)
 }
 
 /** Like `encodeMessage`, but takes a `Message` object. */
@@ -113,7 +113,7 @@ export function messageSize({ kind, value }: Message): number {
 export function decodeMessage<N extends MessageName>(bytes: Uint8Array, allowed: readonly N[]): Result<MessageOf<N>> {
   const first = bytes[0]
   if (first === undefined) return fail('empty')
-  const kind = byId.get(first)
+  const kind = namesById.get(first)
   if (kind === undefined) return fail('unknown-kind', `message kind ${first} is unknown`)
   if (!(allowed as readonly string[]).includes(kind)) return fail('unexpected-kind', kind)
   const { schema, maxBytes } = MESSAGES[kind]

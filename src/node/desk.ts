@@ -4,11 +4,11 @@
  * The context makes no decisions. Each component (checkpoints, catch-up, own transactions and so
  * on) keeps its own state and uses the context for the data that others also need.
  */
-import { hexOf, toHex } from '../core/bytes'
+import { cachedHex, toHex } from '../core/bytes'
 import type { BlockEntry, BlockTree } from '../core/chain/blockTree'
 import type { ChainRules } from '../core/chain/execute'
 import { Mempool } from '../core/chain/mempool'
-import { seatHolders } from '../core/chain/seatsFirst'
+import { prioritySenders } from '../core/chain/seatsFirst'
 import type { MempoolLimits } from '../core/chain/mempool'
 import type { RankedRounds } from '../core/consensus/rankedRounds'
 import type { Signer } from '../core/crypto/ed25519'
@@ -16,11 +16,11 @@ import type { AgentRecord, Genesis } from '../core/schema'
 import type { MessageOf } from '../core/wire'
 import type { CoreEvent, Effect, RequestName, SharedEffect } from './messages'
 import { Outbox } from './outbox'
-import type { Asked } from './outbox'
+import type { SentRequest } from './outbox'
 import { PeerBook } from './peers/peerBook'
 import { RoomClock } from './peers/roomClock'
 import type { PeerId } from './ports'
-import { Roll, Times } from './peers/roll'
+import { AgentIndex, AgentTimes } from './peers/roll'
 
 /**
  * A validator counts as absent after this many slots, plus one block interval, without a message.
@@ -31,16 +31,16 @@ const ABSENT_AFTER_SLOTS = 5
  * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
  * requested range.
  */
-interface PendingRequest extends Asked {
+interface PendingRequest extends SentRequest {
   hashes: readonly string[]
   from: number
 }
 
-export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
+export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
   readonly mempool: Mempool
   readonly peers = new PeerBook()
   /** When each agent was last seen, in room time. */
-  readonly heard: Times
+  readonly lastSeen: AgentTimes
   readonly clock: RoomClock
   /**
    * The highest height at which the store rejected a vote or proposal because this key may already
@@ -56,10 +56,10 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
   /** The block that this node builds on. */
   head: BlockEntry
   /** When periodic upkeep is next due, in room time. Set it to 0 to request upkeep immediately. */
-  touchAt = 0
+  upkeepAt = 0
 
   /** The time of the latest input on this device's clock. */
-  ownNow: number
+  localNow: number
 
   /**
    * @param now the time of the latest input in room time, the clock that the room's validators
@@ -72,15 +72,15 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
     readonly rounds: RankedRounds,
     public now: number,
     limits?: MempoolLimits,
-    roll = new Roll()
+    agentIndex = new AgentIndex()
   ) {
     super()
-    this.heard = new Times(roll)
-    this.clock = new RoomClock(roll)
-    this.mempool = new Mempool(limits, () => seatHolders(tree.final.state!, rules.genesis))
+    this.lastSeen = new AgentTimes(agentIndex)
+    this.clock = new RoomClock(agentIndex)
+    this.mempool = new Mempool(limits, () => prioritySenders(tree.final.state!, rules.genesis))
     this.publicKey = signer.publicKey
     this.head = tree.final
-    this.ownNow = now
+    this.localNow = now
   }
 
   get genesis(): Genesis {
@@ -97,16 +97,16 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
   }
 
   /** The number of final blocks by which the room is ahead of this node, according to its peers. */
-  get behind(): number {
+  get blocksBehind(): number {
     const { height, header } = this.tree.final
-    return this.peers.behind(height, this.votes, (this.now - header.timestamp) / this.rounds.intervalMs)
+    return this.peers.behind(height, this.isVoter, (this.now - header.timestamp) / this.rounds.intervalMs)
   }
 
   /** Whether a public key (hex) belongs to a validator of the current round. */
-  readonly votes = (publicKey: string): boolean => this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
+  readonly isVoter = (publicKey: string): boolean => this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
 
   /** Whether this network's rules cover recovery after validators leave (R13 to R17). */
-  get knowsLeaving(): boolean {
+  get hasRecoveryRules(): boolean {
     return this.tree.final.state!.knowsLeaving
   }
 
@@ -138,12 +138,12 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
    * False while the store's watermark blocks signing in the current round. This node's key then
    * counts as absent even though the node is running.
    */
-  get maySpeak(): boolean {
+  get canSign(): boolean {
     return this.rounds.round > this.silentAt
   }
 
   isPresent(publicKey: string, since: number): boolean {
-    return publicKey === hexOf(this.publicKey) ? this.maySpeak : this.heard.get(publicKey) >= since
+    return publicKey === cachedHex(this.publicKey) ? this.canSign : this.lastSeen.get(publicKey) >= since
   }
 
   /**
@@ -151,7 +151,7 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
    * future is clamped to the present.
    */
   noteAlive(publicKey: string, time: number): void {
-    this.heard.set(publicKey, Math.max(this.heard.get(publicKey), Math.min(this.now, time)))
+    this.lastSeen.set(publicKey, Math.max(this.lastSeen.get(publicKey), Math.min(this.now, time)))
   }
 
   // --------------------------------------------------------------------------------------- effects
@@ -177,7 +177,7 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
    * Sends a request unless one of the same kind to the same peer is still pending. This stops a few
    * unresponsive peers from using up the request limit.
    */
-  ask<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value']): void {
+  requestOnce<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value']): void {
     if (!this.inFlight(name, to)) this.request(to, name, value)
   }
 }

@@ -4,14 +4,14 @@
  *
  * Only ingress creates `Verified` values, and the core accepts nothing else from a peer.
  */
-import type { OutsideAnswer } from '../core/families/spacetime/proofBook'
+import type { ExternalAnswer } from '../core/families/spacetime/proofBook'
 import type { ProducerConfig } from '../agent/config/config'
 import type { Decision } from '../agent/script/decision'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
 import type { WitnessRequest } from '../core/proof/witnessSchema'
 import type { Failure, Result } from '../core/result'
 import type { ChainConfig, SharesPayload, Transaction } from '../core/schema'
-import type { Stated } from '../core/taste/opinion'
+import type { DecodedOpinion } from '../core/taste/opinion'
 import type { MessageOf } from '../core/wire'
 import type { ClaimReceipt } from './turns/claimLedger'
 import type { CommitBatch, PeerId, StoredBlock, StoredChunk, Topic } from './ports'
@@ -105,7 +105,7 @@ export type Input =
   /** The user script's decision for one height, or null if the script gave no usable decision. */
   | { type: 'decide'; height: number; decision: Decision | null }
   /** The answer of this agent's on-disk plots to a challenge. */
-  | { type: 'proved'; challenge: Uint8Array; answer: OutsideAnswer }
+  | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
 
 export type CoreEvent =
   | { kind: 'notarised'; height: number; hash: string; rank: number; proposer: Uint8Array }
@@ -118,7 +118,7 @@ export type CoreEvent =
   | { kind: 'anchor-refused'; height: number; hash: string }
   | { kind: 'proposed'; height: number; hash: string; tentative: boolean }
   /** A validator's opinion of a block (R8). `judge` is the validator's public key. */
-  | { kind: 'opinion'; height: number; hash: string; judge: Uint8Array; opinion: Stated }
+  | { kind: 'opinion'; height: number; hash: string; judge: Uint8Array; opinion: DecodedOpinion }
   /**
    * The inactivity leak has taken effect (R12). From the next height, the validators are the agents
    * that are still active on this branch.

@@ -4,27 +4,27 @@ import type { VoteRow } from '../core/consensus/voteGuard'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createSyncVerifier } from '../core/crypto/verifier'
 import { decode } from '../core/codec'
-import { KEPT_FINAL_BLOCKS } from '../core/limits'
+import { RETAINED_FINAL_BLOCKS } from '../core/limits'
 import { TransferPayload } from '../core/schema'
 import type { Genesis } from '../core/schema'
 import { TX_TRANSFER } from '../core/state/transactions'
 import { makeBlock, signerAt, TEST_TIME } from '../core/testing/network'
 import { decodeMessage, messageBytes } from '../core/wire'
-import { createNodeFast } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../platform/crypto/nodeFast'
 import { SNAPSHOT_EVERY } from './disk/snapshots'
 import { NodeCore } from './nodeCore'
 import type { Stored } from './ports'
-import { NodeTable } from './testing/table'
+import { TestCluster } from './testing/table'
 import { transferOf } from './wishes/payloads'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 
 /**
  * A cluster of founders, which do not register themselves, and guests, which register under the
  * given names.
  */
-class Table extends NodeTable {
+class Cluster extends TestCluster {
   constructor(founders: number, guests: string[] = [], parameters: Partial<Genesis> = PARAMETERS) {
     super({ verify: check => verifier.verify(check), founders, guests, parameters })
   }
@@ -34,46 +34,46 @@ const rootOf = (core: NodeCore) => toHex(core.tree.final.state!.root)
 
 describe('a single node (R11)', () => {
   it('proposes and finalises one block per interval', () => {
-    const table = new Table(1)
-    table.run(21_000)
-    expect(table.finals(0)).toHaveLength(10)
-    expect(table.events[0]!.filter(({ kind }) => kind === 'abstained' || kind === 'stalled')).toEqual([])
+    const cluster = new Cluster(1)
+    cluster.run(21_000)
+    expect(cluster.finals(0)).toHaveLength(10)
+    expect(cluster.events[0]!.filter(({ kind }) => kind === 'abstained' || kind === 'stalled')).toEqual([])
   })
 
   it('keeps a final block in the store when its vote write completes after the block has left the tree', () => {
-    const table = new Table(1)
-    table.run(8000)
-    const { height, hash, parent } = table.cores[0]!.tree.final
-    table.run(2000 * (KEPT_FINAL_BLOCKS + 4))
-    expect(table.cores[0]!.tree.get(hash), 'the block should have left the tree').toBeUndefined()
-    table.give(0, { type: 'stored', row: { kind: 'notarise', height, hash, parent }, outcome: { ok: true } })
-    expect(table.disks[0]!.blocks.has(hash)).toBe(true)
+    const cluster = new Cluster(1)
+    cluster.run(8000)
+    const { height, hash, parent } = cluster.cores[0]!.tree.final
+    cluster.run(2000 * (RETAINED_FINAL_BLOCKS + 4))
+    expect(cluster.cores[0]!.tree.get(hash), 'the block should have left the tree').toBeUndefined()
+    cluster.give(0, { type: 'stored', row: { kind: 'notarise', height, hash, parent }, outcome: { ok: true } })
+    expect(cluster.stores[0]!.blocks.has(hash)).toBe(true)
   })
 })
 
 describe('a cluster of nodes', () => {
   it.each([2, 4])('reaches the same final blocks and states on %i nodes (S1, S4)', size => {
-    const table = new Table(size)
-    table.run(21_000)
-    const finals = table.finals(0)
+    const cluster = new Cluster(size)
+    cluster.run(21_000)
+    const finals = cluster.finals(0)
     expect(finals.length).toBeGreaterThanOrEqual(9)
     for (let node = 1; node < size; node++) {
-      const shared = Math.min(finals.length, table.finals(node).length)
+      const shared = Math.min(finals.length, cluster.finals(node).length)
       expect(shared).toBeGreaterThanOrEqual(9)
-      expect(table.finals(node).slice(0, shared)).toEqual(finals.slice(0, shared))
-      if (table.cores[node]!.tree.final.hash === table.cores[0]!.tree.final.hash) expect(rootOf(table.cores[node]!)).toBe(rootOf(table.cores[0]!))
+      expect(cluster.finals(node).slice(0, shared)).toEqual(finals.slice(0, shared))
+      if (cluster.cores[node]!.tree.final.hash === cluster.cores[0]!.tree.final.hash) expect(rootOf(cluster.cores[node]!)).toBe(rootOf(cluster.cores[0]!))
     }
   })
 
   it('finalises a transfer exactly once on every node (S9, L2)', () => {
-    const table = new Table(4)
-    table.run(3000)
+    const cluster = new Cluster(4)
+    cluster.run(3000)
     const [from, to] = [signerAt(0).publicKey, signerAt(1).publicKey]
-    table.submit(0, transferOf(to, 77n, 2n))
-    expect(table.submitted.at(-1)!.result.ok).toBe(true)
-    table.submit(0, transferOf(to, 10n ** 15n))
-    table.run(12_000)
-    for (const core of table.cores) {
+    cluster.submit(0, transferOf(to, 77n, 2n))
+    expect(cluster.submitted.at(-1)!.result.ok).toBe(true)
+    cluster.submit(0, transferOf(to, 10n ** 15n))
+    cluster.run(12_000)
+    for (const core of cluster.cores) {
       expect(core.tree.final.state!.agent(from)!.nonce).toBeGreaterThanOrEqual(1)
       expect(core.tree.final.state!.chain.transactions).toBe(1n)
       expect(core.tree.final.state!.agent(to)!.balance).toBeGreaterThanOrEqual(100_077n)
@@ -81,18 +81,18 @@ describe('a cluster of nodes', () => {
   })
 
   it('finalises both transfers when a node restarts with one pending and signs another with the same nonce', () => {
-    const table = new Table(3)
-    table.run(3000)
+    const cluster = new Cluster(3)
+    cluster.run(3000)
     const to = signerAt(1).publicKey
-    table.submit(0, transferOf(to, 500n))
-    table.run(30)
-    table.open(0, table.disks[0]!.load())
-    table.give(0, { type: 'links', peers: ['1', '2'] })
-    table.submit(0, transferOf(to, 7000n))
-    expect(table.submitted.slice(-2).map(({ result }) => result.ok)).toEqual([true, true])
-    table.run(20_000)
+    cluster.submit(0, transferOf(to, 500n))
+    cluster.run(30)
+    cluster.open(0, cluster.stores[0]!.load())
+    cluster.give(0, { type: 'links', peers: ['1', '2'] })
+    cluster.submit(0, transferOf(to, 7000n))
+    expect(cluster.submitted.slice(-2).map(({ result }) => result.ok)).toEqual([true, true])
+    cluster.run(20_000)
     for (const node of [0, 1, 2]) {
-      const { tree } = table.cores[node]!
+      const { tree } = cluster.cores[node]!
       const amounts: bigint[] = []
       for (let entry = tree.get(tree.final.hash); entry !== undefined; entry = tree.get(entry.parent))
         for (const { kind, payload } of entry.transactions ?? []) {
@@ -104,48 +104,48 @@ describe('a cluster of nodes', () => {
   })
 
   it('counts pending transfers against the balance and accepts a transfer that the remainder covers', () => {
-    const table = new Table(4)
-    table.run(3000)
+    const cluster = new Cluster(4)
+    cluster.run(3000)
     const [from, to] = [signerAt(0).publicKey, signerAt(1).publicKey]
-    const { balance } = table.cores[0]!.tree.final.state!.agent(from)!
-    table.submit(0, transferOf(to, balance - 100n))
-    table.submit(0, transferOf(to, 10n ** 15n))
-    table.submit(0, transferOf(to, balance - 100n))
-    table.submit(0, transferOf(to, 60n))
-    expect(table.submitted.slice(-4).map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual([
+    const { balance } = cluster.cores[0]!.tree.final.state!.agent(from)!
+    cluster.submit(0, transferOf(to, balance - 100n))
+    cluster.submit(0, transferOf(to, 10n ** 15n))
+    cluster.submit(0, transferOf(to, balance - 100n))
+    cluster.submit(0, transferOf(to, 60n))
+    expect(cluster.submitted.slice(-4).map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual([
       'ok',
       'insufficient-balance',
       'insufficient-balance',
       'ok'
     ])
-    table.run(12_000)
-    expect(table.cores[1]!.tree.final.state!.chain.transactions).toBe(2n)
+    cluster.run(12_000)
+    expect(cluster.cores[1]!.tree.final.state!.chain.transactions).toBe(2n)
   })
 
   it('rejects an invalid intent immediately with an error code', () => {
-    const table = new Table(1)
+    const cluster = new Cluster(1)
     const to = signerAt(1).publicKey
-    table.submit(0, transferOf(to, 1n))
-    table.submit(0, { kind: 'register', name: ' ' })
-    table.submit(0, transferOf(signerAt(0).publicKey, 1n))
-    expect(table.submitted.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual(['bad-recipient', 'bad-name', 'bad-recipient'])
+    cluster.submit(0, transferOf(to, 1n))
+    cluster.submit(0, { kind: 'register', name: ' ' })
+    cluster.submit(0, transferOf(signerAt(0).publicKey, 1n))
+    expect(cluster.submitted.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual(['bad-recipient', 'bad-name', 'bad-recipient'])
   })
 
   it('lets a new node register automatically, catch up and vote in a later epoch (R9)', () => {
-    const table = new Table(1, ['Nina'], { ...PARAMETERS, epochLength: 4 })
-    table.run(40_000)
+    const cluster = new Cluster(1, ['Nina'], { ...PARAMETERS, epochLength: 4 })
+    cluster.run(40_000)
     const newcomer = signerAt(1).publicKey
-    expect(table.cores[0]!.tree.final.state!.agent(newcomer)).not.toBeNull()
-    expect(table.cores[0]!.rounds.setAt(table.cores[0]!.rounds.round)!.total).toBe(2)
-    expect(table.disks[1]!.rows.some(row => row.kind === 'finalise')).toBe(true)
-    expect(Math.abs(table.cores[0]!.tree.final.height - table.cores[1]!.tree.final.height)).toBeLessThanOrEqual(1)
-    expect(table.events[0]!.filter(({ kind }) => kind === 'registered')).toHaveLength(1)
+    expect(cluster.cores[0]!.tree.final.state!.agent(newcomer)).not.toBeNull()
+    expect(cluster.cores[0]!.rounds.setAt(cluster.cores[0]!.rounds.round)!.total).toBe(2)
+    expect(cluster.stores[1]!.rows.some(row => row.kind === 'finalise')).toBe(true)
+    expect(Math.abs(cluster.cores[0]!.tree.final.height - cluster.cores[1]!.tree.final.height)).toBeLessThanOrEqual(1)
+    expect(cluster.events[0]!.filter(({ kind }) => kind === 'registered')).toHaveLength(1)
   })
 })
 
 describe('persisting votes and proposals before sending them (R6)', () => {
   it('publishes no block before the store accepts it, and abstains if the store rejects it or fails', () => {
-    const { network } = new Table(4)
+    const { network } = new Cluster(4)
     for (const outcome of [null, { ok: false as const, code: 'below-watermark' as const, existing: null }]) {
       const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
       if (!opened.ok) throw new Error(opened.code)
@@ -161,9 +161,9 @@ describe('persisting votes and proposals before sending them (R6)', () => {
   })
 
   it('publishes a vote that matches its record once the record is stored', () => {
-    const table = new Table(1)
-    table.run(0)
-    const core = table.cores[0]!
+    const cluster = new Cluster(1)
+    cluster.run(0)
+    const core = cluster.cores[0]!
     const now = TEST_TIME + 2000
     const proposal = core.handle({ type: 'tick' }, now).find(effect => effect.type === 'store')!
     const afterProposal = core.handle({ type: 'stored', row: proposal.row, outcome: { ok: true } }, now)
@@ -177,66 +177,66 @@ describe('persisting votes and proposals before sending them (R6)', () => {
 })
 
 describe('opening from a store', () => {
-  function grown(ms: number): Table {
-    const table = new Table(1)
-    table.run(ms)
-    return table
+  function clusterAfter(ms: number): Cluster {
+    const cluster = new Cluster(1)
+    cluster.run(ms)
+    return cluster
   }
-  const reopen = (table: Table, stored: Stored) => NodeCore.open({ genesis: table.network.genesis, signer: signerAt(0), name: null }, stored, table.now)
+  const reopen = (cluster: Cluster, stored: Stored) => NodeCore.open({ genesis: cluster.network.genesis, signer: signerAt(0), name: null }, stored, cluster.now)
 
   it('restores the same final block and state, with or without a snapshot, and keeps finalising (S8)', () => {
     for (const heights of [10, SNAPSHOT_EVERY + 6]) {
-      const table = grown(2000 * heights + 500)
-      const { final } = table.cores[0]!.tree
+      const cluster = clusterAfter(2000 * heights + 500)
+      const { final } = cluster.cores[0]!.tree
       expect(final.height).toBe(heights)
-      expect(table.disks[0]!.snapshot === null).toBe(heights < SNAPSHOT_EVERY)
-      const root = rootOf(table.cores[0]!)
-      table.open(0, table.disks[0]!.load())
-      expect(table.cores[0]!.tree.final.hash).toBe(final.hash)
-      expect(rootOf(table.cores[0]!)).toBe(root)
-      table.run(6000)
-      expect(table.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(heights + 2)
+      expect(cluster.stores[0]!.snapshot === null).toBe(heights < SNAPSHOT_EVERY)
+      const root = rootOf(cluster.cores[0]!)
+      cluster.open(0, cluster.stores[0]!.load())
+      expect(cluster.cores[0]!.tree.final.hash).toBe(final.hash)
+      expect(rootOf(cluster.cores[0]!)).toBe(root)
+      cluster.run(6000)
+      expect(cluster.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(heights + 2)
     }
   })
 
   it('counts its stored vote after a restart and does not propose again on the same parent (R5, S5)', () => {
-    const table = new Table(4)
-    table.run(2500)
-    const stored = table.disks[0]!.load()
+    const cluster = new Cluster(4)
+    cluster.run(2500)
+    const stored = cluster.stores[0]!.load()
     const height = stored.final.height + 1
-    const root = table.cores[0]!.tree.final
-    const other = makeBlock(table.network, root, { rank: 3 })
+    const root = cluster.cores[0]!.tree.final
+    const other = makeBlock(cluster.network, root, { rank: 3 })
     const rows: VoteRow[] = [
       { kind: 'notarise', height, hash: other.hash, parent: other.parent },
       { kind: 'propose', height, hash: 'ab', parent: root.hash }
     ]
-    const opened = reopen(table, { ...stored, votes: rows })
+    const opened = reopen(cluster, { ...stored, votes: rows })
     expect(opened.ok).toBe(true)
     if (!opened.ok) return
     const record = opened.value.rounds.record(height)
-    expect([...record.promised]).toEqual([other.hash])
+    expect([...record.ownNotarisations]).toEqual([other.hash])
     expect(record.proposedOn.has(root.hash)).toBe(true)
     expect(record.notarise.get(other.hash)?.size, 'the stored vote should be signed and counted again').toBe(1)
-    const effects = opened.value.handle({ type: 'tick' }, table.now + 60_000)
+    const effects = opened.value.handle({ type: 'tick' }, cluster.now + 60_000)
     expect(effects.filter(effect => effect.type === 'store' && effect.row.kind === 'propose' && effect.row.height === height)).toEqual([])
   })
 
   it('resumes after repeated crashes without signing conflicting votes', () => {
-    const table = new Table(4)
+    const cluster = new Cluster(4)
     for (let i = 0; i < 12; i++) {
-      table.run(1730)
-      table.open(i % 4, table.disks[i % 4]!.load())
-      table.give(i % 4, { type: 'links', peers: table.others(i % 4).map(String) })
+      cluster.run(1730)
+      cluster.open(i % 4, cluster.stores[i % 4]!.load())
+      cluster.give(i % 4, { type: 'links', peers: cluster.others(i % 4).map(String) })
     }
-    table.run(20_000)
-    const heights = table.cores.map(core => core.tree.final.height)
+    cluster.run(20_000)
+    const heights = cluster.cores.map(core => core.tree.final.height)
     expect(Math.min(...heights)).toBeGreaterThan(10)
-    for (const disk of table.disks) {
-      for (const a of disk.rows)
-        for (const b of disk.rows) if (a.height === b.height && a.kind === 'finalise' && b.kind !== 'propose') expect(b.hash).toBe(a.hash)
+    for (const store of cluster.stores) {
+      for (const a of store.rows)
+        for (const b of store.rows) if (a.height === b.height && a.kind === 'finalise' && b.kind !== 'propose') expect(b.hash).toBe(a.hash)
     }
     const finals = new Map<number, string>()
-    for (const events of table.events) {
+    for (const events of cluster.events) {
       for (const event of events) {
         if (event.kind !== 'final') continue
         expect(finals.get(event.height) ?? event.hash, `height ${event.height}`).toBe(event.hash)
@@ -246,21 +246,21 @@ describe('opening from a store', () => {
   })
 
   it('fails with damaged-store when the stored chain is inconsistent', () => {
-    const table = grown(2000 * (SNAPSHOT_EVERY + 3) + 500)
-    const stored = table.disks[0]!.load()
+    const cluster = clusterAfter(2000 * (SNAPSHOT_EVERY + 3) + 500)
+    const stored = cluster.stores[0]!.load()
     const { snapshot } = stored
-    expect(reopen(table, stored).ok).toBe(true)
-    const cut = { ...snapshot!, manifest: snapshot!.manifest.slice(0, 100) }
+    expect(reopen(cluster, stored).ok).toBe(true)
+    const truncated = { ...snapshot!, manifest: snapshot!.manifest.slice(0, 100) }
     const flipped = { ...snapshot!, manifest: snapshot!.manifest.map((byte, i) => (i === 3 ? byte ^ 1 : byte)) }
     const broken: [string, Stored][] = [
       ['truncated block', { ...stored, blocks: stored.blocks.map((block, i) => (i === 1 ? { ...block, bytes: block.bytes.slice(0, 50) } : block)) }],
       ['missing snapshot block', { ...stored, blocks: stored.blocks.slice(1) }],
       ['missing block between the snapshot and the final block', { ...stored, blocks: stored.blocks.filter((_, i) => i !== 1) }],
       ['missing final block', { ...stored, final: { ...stored.final, hash: 'ff'.repeat(32) } }],
-      ['truncated snapshot', { ...stored, snapshot: cut }],
+      ['truncated snapshot', { ...stored, snapshot: truncated }],
       ['snapshot with a flipped bit', { ...stored, snapshot: flipped }],
       ['all blocks missing', { ...stored, snapshot: null, blocks: [] }]
     ]
-    for (const [what, damaged] of broken) expect(reopen(table, damaged), what).toMatchObject({ ok: false, code: 'damaged-store' })
+    for (const [what, damaged] of broken) expect(reopen(cluster, damaged), what).toMatchObject({ ok: false, code: 'damaged-store' })
   })
 })

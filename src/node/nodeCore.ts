@@ -10,7 +10,7 @@
  * has its own component, and the components share a `NodeContext`. NodeCore passes each input to
  * the right component, then applies the consensus rules until none of them fires.
  */
-import { equalBytes, hexOf, toHex } from '../core/bytes'
+import { equalBytes, cachedHex, toHex } from '../core/bytes'
 import type { BlockEntry, BlockTree } from '../core/chain/blockTree'
 import type { ChainRules } from '../core/chain/execute'
 import type { Mempool, MempoolLimits } from '../core/chain/mempool'
@@ -23,8 +23,8 @@ import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
 import type { Signer } from '../core/crypto/ed25519'
 import { ECVRF } from '../core/crypto/vrfScheme'
 import type { Turn } from '../core/families/family'
-import { familiesOf, familiesWith } from '../core/families/registry'
-import { ProofBook } from '../core/families/spacetime/proofBook'
+import { createFamilyResolver, familiesWithProofSource } from '../core/families/registry'
+import { ProofCache } from '../core/families/spacetime/proofBook'
 import { assert, fail, ok } from '../core/result'
 import type { Failure, Result } from '../core/result'
 import { Certificate } from '../core/schema'
@@ -32,45 +32,45 @@ import type { AgentRecord, Genesis, Header, Opinion, Presence, Transaction, Vote
 import { networkIdOf } from '../core/signing'
 import { isAuthority } from '../core/state/rule'
 import { TX_REANCHOR } from '../core/state/transactions'
-import { statedIn } from '../core/taste/opinion'
+import { decodeOpinion } from '../core/taste/opinion'
 import type { Personality } from '../core/taste/personalities'
 import { PROTOCOL_MAJOR } from '../core/wire'
 import type { MessageOf } from '../core/wire'
 import { Anchors } from './blocks/anchors'
-import { bodies, chunks, unfinalised, wholeBlock } from './peers/answers'
+import { blocksForReply, chunksForReply, buildRoundsReply, wholeBlock } from './peers/answers'
 import { BlockIntake } from './blocks/blockIntake'
 import type { OrphanLimits } from './blocks/blockIntake'
-import { CatchUp, longestRange } from './peers/catchUp'
+import { CatchUp, maxRangeLength } from './peers/catchUp'
 import type { ClaimLedger } from './turns/claimLedger'
-import { Contact } from './peers/contact'
-import { Critic } from './blocks/critic'
-import { Desk } from './desk'
+import { PeerContact } from './peers/contact'
+import { BlockEvaluator } from './blocks/critic'
+import { NodeContext } from './desk'
 import { Finality } from './blocks/finality'
-import { HeadWatch } from './peers/headWatch'
-import { keepMembership } from './turns/keepMembership'
+import { HeadTracker } from './peers/headWatch'
+import { maintainMembership } from './turns/keepMembership'
 import { LightService } from './light/lightService'
 import type { Effect, GossipName, Input, Intent, ReplyName, RequestName } from './messages'
-import type { OpinionBook } from './blocks/opinionBook'
+import type { OpinionIndex } from './blocks/opinionBook'
 import { OwnTransactions } from './wishes/ownTransactions'
 import type { PeerBook } from './peers/peerBook'
 import type { PeerId, Stored } from './ports'
 import { Production } from './turns/production'
-import { renewRules } from './turns/renewRules'
-import { OwnPromises } from './blocks/promises'
+import { upgradeRules } from './turns/renewRules'
+import { ConsensusSigner } from './blocks/promises'
 import type { ProofOfSync, SyncFacts } from './turns/proofOfSync'
-import { DamagedStore, restoreTree } from './disk/restore'
+import { DamagedStoreError, restoreTree } from './disk/restore'
 import { RecoveryCoordinator } from './recovery/coordinator'
 import type { RecoveryOptions } from './recovery/coordinator'
 import { OwnAbstention } from './recovery/ownAbstention'
-import { Snapshots } from './disk/snapshots'
+import { SnapshotManager } from './disk/snapshots'
 import { StateSync } from './peers/stateSync'
 import type { StateSyncProgress } from './peers/stateSync'
-import { SpaceShow } from './turns/showSpace'
-import { Turns } from './turns/turns'
-import type { Roll } from './peers/roll'
+import { ShareSubmitter } from './turns/showSpace'
+import { TurnTracker } from './turns/turns'
+import type { AgentIndex } from './peers/roll'
 
 /** How often a node that has a turn, but no proof of sync yet, checks whether it may propose. */
-const GATE_TICK_MS = 250
+const GATE_POLL_MS = 250
 /**
  * Maximum passes over the consensus rules for one input. Exceeding it indicates an infinite loop.
  */
@@ -105,7 +105,7 @@ export interface NodeOptions extends RecoveryOptions {
   rounds?: typeof RankedRounds
   coordinator?: typeof RecoveryCoordinator
   rules?: Partial<Pick<ChainRules, 'familyOf' | 'vrf' | 'executions' | 'transactions'>>
-  roll?: Roll
+  agentIndex?: AgentIndex
   /** Overrides the production limits, which the simulator would rarely reach. */
   limits?: { mempool?: MempoolLimits; orphans?: OrphanLimits }
 }
@@ -115,31 +115,31 @@ export class NodeCore {
   readonly tree: BlockTree
   readonly rounds: RankedRounds
   /** Proofs of space found in this agent's on-disk plots. */
-  readonly #proofs = new ProofBook()
-  readonly #desk: Desk
+  readonly #proofs = new ProofCache()
+  readonly #context: NodeContext
   readonly #name: string | null
   readonly #renewsRules: boolean
-  readonly #critic: Critic
+  readonly #evaluator: BlockEvaluator
   readonly #anchors: Anchors
   readonly #intake: BlockIntake
   readonly #catchUp: CatchUp
-  readonly #contact: Contact
+  readonly #contact: PeerContact
   readonly #finality: Finality
-  readonly #headWatch: HeadWatch
+  readonly #headWatch: HeadTracker
   /** Serves light nodes. */
   readonly light: LightService
-  readonly #own: OwnTransactions
-  readonly #space: SpaceShow
-  readonly #promises: OwnPromises
+  readonly #ownTransactions: OwnTransactions
+  readonly #space: ShareSubmitter
+  readonly #consensusSigner: ConsensusSigner
   readonly #abstention: OwnAbstention
   /** Null unless this node is the room's authority. */
   readonly #recovery: RecoveryCoordinator | null
   /** When the abstention or the recovery coordinator needs its next tick. */
   #recoveryAt = 0
   #wakeAt = Infinity
-  readonly #snapshots: Snapshots
+  readonly #snapshots: SnapshotManager
   readonly #stateSync: StateSync
-  readonly #turns: Turns
+  readonly #turns: TurnTracker
   /** Decides when this node proposes and what its blocks contain. */
   readonly production: Production
 
@@ -153,7 +153,7 @@ export class NodeCore {
     try {
       return ok(new NodeCore(options, stored, now))
     } catch (error) {
-      if (error instanceof DamagedStore) return fail('damaged-store', error.message)
+      if (error instanceof DamagedStoreError) return fail('damaged-store', error.message)
       throw error
     }
   }
@@ -162,36 +162,36 @@ export class NodeCore {
     const { genesis, signer } = options
     this.#name = options.name
     this.#renewsRules = options.renewsRules === true
-    this.rules = { genesis, networkId: networkIdOf(genesis), familyOf: familiesOf(genesis, familiesWith(this.#proofs.source)), vrf: ECVRF, ...options.rules }
+    this.rules = { genesis, networkId: networkIdOf(genesis), familyOf: createFamilyResolver(genesis, familiesWithProofSource(this.#proofs.source)), vrf: ECVRF, ...options.rules }
     this.tree = restoreTree(this.rules, stored)
     const Rounds = options.rounds ?? RankedRounds
     const proposeFrom: RankedRoundsOptions['proposeFrom'] = (parent, turn, tentative, now) => this.#proposeFrom(parent, turn, tentative, now)
-    const taste = (header: Header): number => this.#critic.slotsFor(header) ?? options.taste?.(header) ?? 0
-    const finalElsewhere = (height: number): boolean => desk.peers.furthest(height) > 0
+    const taste = (header: Header): number => this.#evaluator.delaySlotsFor(header) ?? options.taste?.(header) ?? 0
+    const finalElsewhere = (height: number): boolean => context.peers.maxLead(height) > 0
     this.rounds = new Rounds(this.tree, { self: signer.publicKey, proposeFrom, taste, finalElsewhere }, now)
-    const desk = new Desk(this.rules, signer, this.tree, this.rounds, now, options.limits?.mempool, options.roll)
-    this.#desk = desk
+    const context = new NodeContext(this.rules, signer, this.tree, this.rounds, now, options.limits?.mempool, options.agentIndex)
+    this.#context = context
     this.production = new Production(options.personality ?? null)
-    this.#turns = new Turns(desk, this.production)
-    this.#anchors = new Anchors(desk)
-    this.#contact = new Contact(desk, now)
-    this.#headWatch = new HeadWatch(desk, this.#contact)
-    this.light = new LightService(desk, options.stateHeaders ?? [])
-    this.#own = new OwnTransactions(desk)
-    this.#space = new SpaceShow(desk, this.#own, this.#proofs)
-    this.#intake = new BlockIntake(desk, this.#anchors, options.limits?.orphans)
-    this.#stateSync = new StateSync(desk, options.role === 'archive')
-    this.#catchUp = new CatchUp(desk, this.#contact, this.#intake, this.#anchors, this.#stateSync)
-    this.#finality = new Finality(desk, this.#anchors, stored)
-    this.#promises = new OwnPromises(desk, this.#anchors, this.#intake, this.#finality, this.#turns, this.production)
+    this.#turns = new TurnTracker(context, this.production)
+    this.#anchors = new Anchors(context)
+    this.#contact = new PeerContact(context, now)
+    this.#headWatch = new HeadTracker(context, this.#contact)
+    this.light = new LightService(context, options.stateHeaders ?? [])
+    this.#ownTransactions = new OwnTransactions(context)
+    this.#space = new ShareSubmitter(context, this.#ownTransactions, this.#proofs)
+    this.#intake = new BlockIntake(context, this.#anchors, options.limits?.orphans)
+    this.#stateSync = new StateSync(context, options.role === 'archive')
+    this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#anchors, this.#stateSync)
+    this.#finality = new Finality(context, this.#anchors, stored)
+    this.#consensusSigner = new ConsensusSigner(context, this.#anchors, this.#intake, this.#finality, this.#turns, this.production)
     const rows = stored?.votes ?? []
     const Coordinator = options.coordinator ?? RecoveryCoordinator
-    this.#abstention = new OwnAbstention(desk)
-    this.#recovery = isAuthority(genesis, signer.publicKey) ? new Coordinator(desk, this.#anchors, this.#abstention, options, rows) : null
-    this.#snapshots = new Snapshots(desk, options.role === 'full', stored)
-    this.#critic = new Critic({
+    this.#abstention = new OwnAbstention(context)
+    this.#recovery = isAuthority(genesis, signer.publicKey) ? new Coordinator(context, this.#anchors, this.#abstention, options, rows) : null
+    this.#snapshots = new SnapshotManager(context, options.role === 'full', stored)
+    this.#evaluator = new BlockEvaluator({
       tree: this.tree,
-      mempool: desk.mempool,
+      mempool: context.mempool,
       networkId: this.networkId,
       signer,
       stalled: () => this.stalled,
@@ -202,7 +202,7 @@ export class NodeCore {
       const certificate = decode(Certificate, bytes)
       if (certificate.ok) this.rounds.restoreCertificate(certificate.value)
     }
-    for (const row of rows) if (row.kind !== 'rest') this.#promises.restore(row)
+    for (const row of rows) if (row.kind !== 'rest') this.#consensusSigner.restore(row)
     this.#abstention.restore(rows)
   }
 
@@ -217,15 +217,15 @@ export class NodeCore {
   }
 
   get publicKey(): Uint8Array {
-    return this.#desk.publicKey
+    return this.#context.publicKey
   }
 
   get mempool(): Mempool {
-    return this.#desk.mempool
+    return this.#context.mempool
   }
 
   get peers(): PeerBook {
-    return this.#desk.peers
+    return this.#context.peers
   }
 
   /** Decides whether this node may use its turns, in families that require proof of sync. */
@@ -239,22 +239,22 @@ export class NodeCore {
   }
 
   head(): BlockEntry {
-    return this.#desk.head
+    return this.#context.head
   }
 
   /** The time of the latest input, in room time. */
   get now(): number {
-    return this.#desk.now
+    return this.#context.now
   }
 
   /** Validators' opinions of recent blocks (R8). */
-  get opinions(): OpinionBook {
-    return this.#critic.opinions
+  get opinions(): OpinionIndex {
+    return this.#evaluator.opinions
   }
 
   /** Looks up an agent in the registry of the head state. */
   agent(publicKey: Uint8Array): AgentRecord | null {
-    return this.#desk.agent(publicKey)
+    return this.#context.agent(publicKey)
   }
 
   /** Whether this agent may propose on top of the head, either now or later in the round. */
@@ -277,17 +277,17 @@ export class NodeCore {
 
   /** Whether a meme is waiting for this node's own next block. */
   get memeAttached(): boolean {
-    return this.#own.memeAttached
+    return this.#ownTransactions.memeAttached
   }
 
   get leaving(): boolean {
-    return this.#own.leaving
+    return this.#ownTransactions.leaving
   }
 
   /**
    * Whether this validator is abstaining until the authority sends a checkpoint or a release (R13).
    */
-  get isCalled(): boolean {
+  get isAwaitingAuthority(): boolean {
     return this.#abstention.active !== null && !this.leaving && this.#recovery === null
   }
 
@@ -312,7 +312,7 @@ export class NodeCore {
   }
 
   get requestCount(): number {
-    return this.#desk.requestCount
+    return this.#context.requestCount
   }
 
   /**
@@ -320,7 +320,7 @@ export class NodeCore {
    * present.
    */
   presentSince(now: number): number {
-    return this.#desk.presentSince(now)
+    return this.#context.presentSince(now)
   }
 
   /**
@@ -328,7 +328,7 @@ export class NodeCore {
    * there.
    */
   isPresent(publicKey: string, since: number): boolean {
-    return this.#desk.isPresent(publicKey, since)
+    return this.#context.isPresent(publicKey, since)
   }
 
   /** Describes how this node's chain currently compares with its peers' chains. */
@@ -342,86 +342,86 @@ export class NodeCore {
    * Processes one input and returns the resulting effects.
    * @param localNow the time on this device's clock, which the core converts to room time
    */
-  handle(input: Input, ownNow: number): Effect[] {
-    const now = this.#roomNow(ownNow)
-    this.#desk.now = now
-    this.#desk.ownNow = ownNow
-    this.#take(input, now)
+  handle(input: Input, localNow: number): Effect[] {
+    const now = this.#roomNow(localNow)
+    this.#context.now = now
+    this.#context.localNow = localNow
+    this.#dispatch(input, now)
     this.#turns.observe(now)
     this.#settle(now)
-    return this.#desk.takeEffects()
+    return this.#context.takeEffects()
   }
 
-  #roomNow(ownNow: number): number {
-    const { clock, ownNow: before } = this.#desk
-    if (clock.followsChain) clock.pass(ownNow - before, this.tree.final.state!.config.slotMs)
-    if (clock.toRoom(ownNow) < this.tree.final.header.timestamp) this.#followChain(ownNow)
-    return clock.toRoom(ownNow)
+  #roomNow(localNow: number): number {
+    const { clock, localNow: before } = this.#context
+    if (clock.followsChain) clock.noteElapsed(localNow - before, this.tree.final.state!.config.slotMs)
+    if (clock.toRoom(localNow) < this.tree.final.header.timestamp) this.#followChain(localNow)
+    return clock.toRoom(localNow)
   }
 
-  #followChain(ownNow: number): void {
+  #followChain(localNow: number): void {
     const { header, state } = this.tree.final
-    this.#desk.clock.follow(header.timestamp, ownNow, { slotMs: state!.config.slotMs, intervalMs: this.rounds.intervalMs })
+    this.#context.clock.follow(header.timestamp, localNow, { slotMs: state!.config.slotMs, intervalMs: this.rounds.intervalMs })
   }
 
   /** Converts a time on this device's clock to room time, for views of this node. */
-  roomTime(ownNow: number): number {
-    return this.#desk.clock.toRoom(ownNow)
+  roomTime(localNow: number): number {
+    return this.#context.clock.toRoom(localNow)
   }
 
   /** Converts a room time to this device's clock, for timers and countdowns. */
-  ownTime(roomTime: number): number {
-    return this.#desk.clock.toOwn(roomTime)
+  localTime(roomTime: number): number {
+    return this.#context.clock.toLocal(roomTime)
   }
 
-  #take(input: Input, now: number): void {
-    const desk = this.#desk
+  #dispatch(input: Input, now: number): void {
+    const context = this.#context
     switch (input.type) {
       case 'tick':
-        desk.touchAt = 0
+        context.upkeepAt = 0
         return
       case 'gossip':
-        return this.#verdict(this.#takeGossip(input.message, input.from, now))
+        return this.#emitVerdict(this.#takeGossip(input.message, input.from, now))
       case 'request':
-        return this.#answer(input.id, input.message, now)
+        return this.#answerRequest(input.id, input.message, now)
       case 'reply':
-        desk.touchAt = 0
+        context.upkeepAt = 0
         return this.#takeReply(input.id, input.from, input.result, now)
       case 'links':
-        desk.touchAt = 0
-        desk.peers.local = input.local ?? []
+        context.upkeepAt = 0
+        context.peers.local = input.local ?? []
         this.#contact.takeLinks(input.peers, now)
-        return this.#own.resubmitSoon()
+        return this.#ownTransactions.resubmitSoon()
       case 'stored':
-        this.rounds.touch()
-        return input.row.kind === 'rest' ? this.#takeRest(input.row, input.outcome) : this.#promises.takeStored(input.row, input.outcome, now)
+        this.rounds.markDirty()
+        return input.row.kind === 'rest' ? this.#onAbstentionStored(input.row, input.outcome) : this.#consensusSigner.takeStored(input.row, input.outcome, now)
       case 'chunks':
-        desk.touchAt = 0
+        context.upkeepAt = 0
         return this.#stateSync.takeStored(input.chunks, input.last)
       case 'chunksKept':
-        return this.#stateSync.noteKept(input.roots)
+        return this.#stateSync.noteStoredRoots(input.roots)
       case 'submit':
-        return desk.effect({ type: 'submitted', id: input.id, result: this.#submit(input.intent, now) })
+        return context.effect({ type: 'submitted', id: input.id, result: this.#submit(input.intent, now) })
       case 'configure':
         this.production.configure(input.config)
-        desk.mempool.resize(this.production.mempoolCapacity)
-        return this.rounds.touch()
+        context.mempool.resize(this.production.mempoolCapacity)
+        return this.rounds.markDirty()
       case 'decide':
         this.production.decide(input.height, input.decision)
-        return this.rounds.touch()
+        return this.rounds.markDirty()
       case 'proved':
         this.#proofs.add(input.challenge, input.answer)
-        return this.rounds.proved()
+        return this.rounds.noteSpaceProof()
     }
   }
 
   #submit(intent: Intent, now: number): Result<{ id: string }> {
-    if (intent.kind === 'leave' && this.#desk.knowsLeaving) this.#abstention.leave()
+    if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
-    return intent.kind === 'reanchor' ? this.#anchors.submit(now) : this.#own.submit(intent, now)
+    return intent.kind === 'reanchor' ? this.#anchors.submit(now) : this.#ownTransactions.submit(intent, now)
   }
 
-  #takeRest(row: VoteRow, outcome: VoteOutcome | null): void {
+  #onAbstentionStored(row: VoteRow, outcome: VoteOutcome | null): void {
     this.#abstention.onStored(row, outcome)
     this.#recovery?.onStored(row, outcome)
   }
@@ -432,14 +432,14 @@ export class NodeCore {
    * heights either, so that the others see it as absent.
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
-    if (!this.#desk.maySpeak) return Infinity
+    if (!this.#context.canSign) return Infinity
     const gated = !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true
-    return gated ? now + GATE_TICK_MS : this.production.from({ height: parent.height + 1, tip: parent.hash, rank }, now)
+    return gated ? now + GATE_POLL_MS : this.production.earliestStart({ height: parent.height + 1, tip: parent.hash, rank }, now)
   }
 
-  #verdict(failure: Failure | null): void {
-    if (failure === null || failure.code === 'orphan') this.#desk.effect(ACCEPTED)
-    else this.#desk.effect({ type: 'verdict', verdict: 'ignore', code: failure.code })
+  #emitVerdict(failure: Failure | null): void {
+    if (failure === null || failure.code === 'orphan') this.#context.effect(ACCEPTED)
+    else this.#context.effect({ type: 'verdict', verdict: 'ignore', code: failure.code })
   }
 
   // ---------------------------------------------------------------------------------------- gossip
@@ -449,7 +449,7 @@ export class NodeCore {
       case 'announce':
         return this.#intake.takeAnnounce(message.value, from, now)
       case 'vote':
-        return this.#hearVote(message.value, now)
+        return this.#takeGossipedVote(message.value, now)
       case 'transaction':
         return this.#takeTransaction(message.value, now)
       case 'certificate':
@@ -466,23 +466,23 @@ export class NodeCore {
   }
 
   #takeTransaction(transaction: Transaction, now: number): Failure | null {
-    return transaction.kind === TX_REANCHOR ? this.#anchors.take(transaction, now) : this.#own.take(transaction)
+    return transaction.kind === TX_REANCHOR ? this.#anchors.take(transaction, now) : this.#ownTransactions.addToMempool(transaction)
   }
 
   /**
    * A gossiped vote shows that its voter is online. A vote in a peer's reply does not, because its
    * voter may have left long ago.
    */
-  #hearVote(vote: Vote, now: number): Failure | null {
+  #takeGossipedVote(vote: Vote, now: number): Failure | null {
     const failure = this.rounds.addVote(vote, now)
-    if (failure === null || failure.code === 'duplicate') this.#desk.heard.set(hexOf(vote.voter), now)
+    if (failure === null || failure.code === 'duplicate') this.#context.lastSeen.set(cachedHex(vote.voter), now)
     return failure
   }
 
   #takeOpinion(opinion: Opinion): Failure | null {
-    const failure = this.#critic.take(opinion)
+    const failure = this.#evaluator.take(opinion)
     if (failure === null)
-      this.#desk.event({ kind: 'opinion', height: opinion.height, hash: toHex(opinion.hash), judge: opinion.agent, opinion: statedIn(opinion) })
+      this.#context.event({ kind: 'opinion', height: opinion.height, hash: toHex(opinion.hash), judge: opinion.agent, opinion: decodeOpinion(opinion) })
     return failure
   }
 
@@ -490,19 +490,19 @@ export class NodeCore {
    * Publishes this node's new opinions of blocks. They are informational, and no consensus rule
    * waits for them.
    */
-  #speakOut(): void {
-    for (const opinion of this.#critic.unsaid()) if (this.#takeOpinion(opinion) === null) this.#desk.publish('presence', 'opinion', opinion)
+  #publishOpinions(): void {
+    for (const opinion of this.#evaluator.takeUnpublished()) if (this.#takeOpinion(opinion) === null) this.#context.publish('presence', 'opinion', opinion)
   }
 
   #takePresence(presence: Presence, now: number): Failure | null {
     if (this.agent(presence.sender) === null) return fail('unknown-sender')
-    const { clock, heard } = this.#desk
-    const sender = hexOf(presence.sender)
-    heard.set(sender, now)
-    if (this.#desk.knowsLeaving) clock.hear(sender, presence, clock.toOwn(now))
-    this.#setClock(now)
+    const { clock, lastSeen } = this.#context
+    const sender = cachedHex(presence.sender)
+    lastSeen.set(sender, now)
+    if (this.#context.hasRecoveryRules) clock.addSample(sender, presence, clock.toLocal(now))
+    this.#adjustClock(now)
     this.peers.notePresence(presence, this.tree.final.height)
-    if (presence.finalHeight > this.tree.final.height + 1) this.#desk.touchAt = 0
+    if (presence.finalHeight > this.tree.final.height + 1) this.#context.upkeepAt = 0
     return null
   }
 
@@ -510,29 +510,29 @@ export class NodeCore {
    * Aligns room time with the clocks of the validators that are present. The change applies from
    * the next input.
    */
-  #setClock(now: number): void {
-    const { clock, knowsLeaving, publicKey } = this.#desk
+  #adjustClock(now: number): void {
+    const { clock, hasRecoveryRules, publicKey } = this.#context
     const set = this.rounds.setAt(this.rounds.round)
-    if (set !== null && knowsLeaving) clock.settle(clock.toOwn(now), hexOf(publicKey), set, this.tree.final.height)
+    if (set !== null && hasRecoveryRules) clock.update(clock.toLocal(now), cachedHex(publicKey), set, this.tree.final.height)
   }
 
   // -------------------------------------------------------------------------- requests and replies
 
-  #answer(id: number, message: MessageOf<RequestName>, now: number): void {
+  #answerRequest(id: number, message: MessageOf<RequestName>, now: number): void {
     const reply = <N extends ReplyName>(name: N, value: MessageOf<N>['value']): void => {
-      this.#desk.effect({ type: 'reply', id, message: { kind: name, value } as MessageOf<N> })
+      this.#context.effect({ type: 'reply', id, message: { kind: name, value } as MessageOf<N> })
     }
     switch (message.kind) {
       case 'helloRequest':
         return reply('helloReply', this.#contact.hello())
       case 'bodiesRequest': {
         const found = message.value.hashes.map(hash => this.tree.get(toHex(hash)))
-        return reply('bodiesReply', { blocks: bodies(found) })
+        return reply('bodiesReply', { blocks: blocksForReply(found) })
       }
       case 'rangeRequest':
-        return this.#desk.effect({ type: 'serveRange', id, from: message.value.from, count: Math.min(message.value.count, longestRange(this.genesis)) })
+        return this.#context.effect({ type: 'serveRange', id, from: message.value.from, count: Math.min(message.value.count, maxRangeLength(this.genesis)) })
       case 'roundsRequest':
-        return reply('roundsReply', unfinalised(this.tree, this.rounds, message.value.from, Math.max(this.rounds.round, this.tree.top + 1)))
+        return reply('roundsReply', buildRoundsReply(this.tree, this.rounds, message.value.from, Math.max(this.rounds.round, this.tree.top + 1)))
       case 'genesisRequest':
         return reply('genesisReply', { genesis: equalBytes(message.value.networkId, this.networkId) ? [this.genesis] : [] })
       case 'submitRequest': {
@@ -540,7 +540,7 @@ export class NodeCore {
         for (const transaction of message.value.transactions) {
           if (this.#takeTransaction(transaction, now) !== null) continue
           accepted++
-          this.#desk.publish('tx', 'transaction', transaction)
+          this.#context.publish('tx', 'transaction', transaction)
         }
         return reply('submitReply', { accepted })
       }
@@ -552,22 +552,22 @@ export class NodeCore {
         return reply('manifestReply', newest === null ? empty : { headers: [newest.header], blocks: [wholeBlock(newest.entry)], manifest: newest.manifest })
       }
       case 'chunksRequest':
-        return reply('chunksReply', { chunks: chunks(message.value.roots, root => this.#snapshots.chunk(root)) })
+        return reply('chunksReply', { chunks: chunksForReply(message.value.roots, root => this.#snapshots.chunk(root)) })
       case 'proofRequest':
-        return this.#desk.effect({ type: 'serveProof', id, subject: message.value.subject })
+        return this.#context.effect({ type: 'serveProof', id, subject: message.value.subject })
       case 'witnessRequest':
       case 'packedWitnessRequest':
-        return this.#desk.effect({ type: 'serveWitness', id, asked: message.value, packed: message.kind === 'packedWitnessRequest' })
+        return this.#context.effect({ type: 'serveWitness', id, asked: message.value, packed: message.kind === 'packedWitnessRequest' })
     }
   }
 
   #takeReply(id: number, from: PeerId, result: Result<MessageOf<ReplyName>>, now: number): void {
-    const pending = this.#desk.answered(id)
+    const pending = this.#context.takeRequest(id)
     if (pending === undefined) return
     if (!result.ok) {
       this.peers.noteFailure(pending.to)
       this.#stateSync.failed(id, pending.to, now)
-      if (result.code === 'bad-reply') this.#desk.penalise(from, result.detail)
+      if (result.code === 'bad-reply') this.#context.penalise(from, result.detail)
       return
     }
     this.peers.noteSuccess(pending.to)
@@ -602,24 +602,24 @@ export class NodeCore {
    */
   #settle(now: number): void {
     this.#adoptState(now)
-    this.#catchUp.takeEarly(now)
+    this.#catchUp.takeBuffered(now)
     this.#writeSnapshot(now)
-    this.#contact.hearFirst(now)
+    this.#contact.delayVotingUntilSynced(now)
     if (this.rounds.isDue(now)) this.#anchors.retry(now)
     this.#recoveryAt = Math.min(this.#abstention.tick(now), this.#recovery?.tick(now) ?? Infinity)
     if (!this.rounds.isDue(now)) {
-      if (now >= this.#desk.touchAt) this.#touch(now, this.rounds.advance(now).wakeAt)
+      if (now >= this.#context.upkeepAt) this.#runUpkeep(now, this.rounds.advance(now).wakeAt)
       else if (this.#recoveryAt < this.#wakeAt) this.#wake(this.#recoveryAt)
       return
     }
     let wakeAt = this.#advance(now)
     if (this.#anchors.retry(now)) wakeAt = this.#advance(now)
-    this.#promises.sayUnsaid()
-    this.#speakOut()
+    this.#consensusSigner.publishDeferredVotes()
+    this.#publishOpinions()
     this.#headWatch.follow(now)
     this.#anchors.renew()
-    this.#turns.tellNext(now)
-    this.#touch(now, wakeAt)
+    this.#turns.emitNextTurn(now)
+    this.#runUpkeep(now, wakeAt)
   }
 
   /**
@@ -639,40 +639,40 @@ export class NodeCore {
   #perform(action: ConsensusAction, now: number): void {
     switch (action.do) {
       case 'propose':
-        this.#own.releaseAttached()
-        return this.#promises.propose(action.parent, action.turn, now)
+        this.#ownTransactions.releaseAttached()
+        return this.#consensusSigner.propose(action.parent, action.turn, now)
       case 'store':
-        return this.#promises.vote(action.row, action.entry)
+        return this.#consensusSigner.vote(action.row, action.entry)
       case 'notarised': {
         const { height, hash, header } = action.entry
         this.production.notarised(height, hash, now)
-        return this.#desk.event({ kind: 'notarised', height, hash, rank: header.rank, proposer: header.proposer })
+        return this.#context.event({ kind: 'notarised', height, hash, rank: header.rank, proposer: header.proposer })
       }
       case 'evidence':
-        this.#critic.noteCaught(action.first.header.proposer)
-        return this.#own.reportBlocks(action.first, action.second)
+        this.#evaluator.noteEquivocation(action.first.header.proposer)
+        return this.#ownTransactions.reportBlocks(action.first, action.second)
       case 'voteEvidence':
-        this.#critic.noteCaught(action.first.voter)
-        return this.#own.reportVotes(action.first, action.second)
+        this.#evaluator.noteEquivocation(action.first.voter)
+        return this.#ownTransactions.reportVotes(action.first, action.second)
       case 'restEnded':
-        return this.#abstention.recordEnd(action.rest)
+        return this.#abstention.recordEnd(action.abstention)
       case 'leaked':
-        return this.#desk.event({ kind: 'leaked', height: action.height, validators: action.set.weights.size })
+        return this.#context.event({ kind: 'leaked', height: action.height, validators: action.set.weights.size })
       case 'finalised':
-        return this.#finalised(action, now)
+        return this.#onFinalised(action, now)
     }
   }
 
-  #finalised({ finals, stale, certificate }: Extract<ConsensusAction, { do: 'finalised' }>, now: number): void {
+  #onFinalised({ finals, stale, certificate }: Extract<ConsensusAction, { do: 'finalised' }>, now: number): void {
     const { height } = this.tree.final
-    if (this.#desk.clock.followsChain) this.#followChain(this.#desk.ownNow)
+    if (this.#context.clock.followsChain) this.#followChain(this.#context.localNow)
     const headers = this.light.note(finals, certificate)
-    this.#snapshots.note(finals, certificate)
-    this.#finality.tell(finals)
+    this.#snapshots.noteFinalised(finals, certificate)
+    this.#finality.emitEvents(finals)
     this.#turns.settle(finals, now)
     for (const entry of stale) for (const transaction of entry.transactions ?? []) this.#takeTransaction(transaction, now)
-    this.#own.prune(this.tree.final, stale)
-    this.#critic.forget(height)
+    this.#ownTransactions.prune(this.tree.final, stale)
+    this.#evaluator.forget(height)
     this.#finality.commit(finals, stale, certificate, headers)
     this.#intake.forgetUpTo(height)
   }
@@ -683,7 +683,7 @@ export class NodeCore {
    */
   #writeSnapshot(now: number): void {
     // Committing a snapshot may delete stored chunks that it does not reference.
-    if (this.#snapshots.work(now)) this.#stateSync.forgetKept()
+    if (this.#snapshots.writeSlice(now)) this.#stateSync.clearStoredRoots()
   }
 
   /**
@@ -693,21 +693,21 @@ export class NodeCore {
   #adoptState(now: number): void {
     const fetched = this.#stateSync.takeOutcome()
     if (fetched === null) return
-    const { entry, outcome, kept } = fetched
+    const { entry, outcome, storedRoots: storedChunkRoots } = fetched
     const { certificate } = outcome.header
     const dropped = this.tree.reroot(entry)
     this.rounds.reroot(certificate.height === entry.height ? certificate : null, now)
-    this.#desk.head = this.tree.final
-    this.#desk.touchAt = 0
+    this.#context.head = this.tree.final
+    this.#context.upkeepAt = 0
     this.#anchors.forget()
     this.light.headers.adopt(entry, outcome.steps)
     this.#intake.forgetUpTo(entry.height)
-    this.#critic.forget(entry.height)
+    this.#evaluator.forget(entry.height)
     for (const { transactions } of dropped) for (const transaction of transactions ?? []) this.#takeTransaction(transaction, now)
     // The dropped blocks are not treated as stale, because those above the new root will be fetched
     // again.
-    this.#own.prune(this.tree.final, [])
-    this.#snapshots.adopt(entry, outcome, kept, this.#finality.dropAll(dropped), now)
+    this.#ownTransactions.prune(this.tree.final, [])
+    this.#snapshots.adopt(entry, outcome, storedChunkRoots, this.#finality.dropAll(dropped), now)
   }
 
   /**
@@ -715,26 +715,26 @@ export class NodeCore {
    * missing heights, querying peers about late rounds, resubmitting own transactions and announcing
    * presence.
    */
-  #touch(now: number, rulesAt: number): void {
-    if (this.#name !== null) keepMembership(this.#desk, this.#own, this.#name, now)
+  #runUpkeep(now: number, rulesAt: number): void {
+    if (this.#name !== null) maintainMembership(this.#context, this.#ownTransactions, this.#name, now)
     this.#space.follow(now)
-    if (this.#renewsRules) renewRules(this.#desk, this.#own, now)
+    if (this.#renewsRules) upgradeRules(this.#context, this.#ownTransactions, now)
     this.#catchUp.fetchBodies(now)
-    const syncAt = this.#stateSync.pursue(now)
+    const syncAt = this.#stateSync.tick(now)
     const hasNext = !this.#stateSync.active && this.#catchUp.synchronise()
-    this.#desk.touchAt = Math.min(
+    this.#context.upkeepAt = Math.min(
       syncAt,
-      this.#contact.greetStrangers(now),
-      this.#contact.askAbout(now),
-      this.#own.resubmit(now, this.#anchors.told),
-      this.#contact.tellPresence(now)
+      this.#contact.retryHellos(now),
+      this.#contact.pollRounds(now),
+      this.#ownTransactions.resubmit(now, this.#anchors.published),
+      this.#contact.publishPresence(now)
     )
     const writeAt = this.#snapshots.busy || hasNext ? now : Infinity
-    this.#wake(Math.min(rulesAt, this.#desk.touchAt, this.sync.wakeAt, writeAt, this.#recoveryAt))
+    this.#wake(Math.min(rulesAt, this.#context.upkeepAt, this.sync.wakeAt, writeAt, this.#recoveryAt))
   }
 
   #wake(at: number): void {
     this.#wakeAt = at
-    this.#desk.effect({ type: 'wake', at: this.#desk.clock.toOwn(at) })
+    this.#context.effect({ type: 'wake', at: this.#context.clock.toLocal(at) })
   }
 }

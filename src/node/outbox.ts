@@ -7,7 +7,7 @@ import type { GossipName, RequestName, SharedEffect } from './messages'
 import type { PeerId, Topic } from './ports'
 
 /** A request that has not been answered yet. */
-export interface Asked {
+export interface SentRequest {
   name: RequestName
   to: PeerId
 }
@@ -16,7 +16,7 @@ export interface Asked {
  * `Own` is the type of the effects specific to one kind of node. `Request` is the data that it
  * stores for each pending request.
  */
-export class Outbox<Own, Request extends Asked> {
+export class Outbox<Own, Request extends SentRequest> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
   /**
@@ -65,13 +65,13 @@ export class Outbox<Own, Request extends Asked> {
    * Removes and returns the pending request with this id, so that each request is answered only
    * once.
    */
-  answered(id: number): Request | undefined {
+  takeRequest(id: number): Request | undefined {
     const request = this.#requests.get(id)
     this.#requests.delete(id)
     return request
   }
 
-  underWay(): IterableIterator<Request> {
+  pendingRequests(): IterableIterator<Request> {
     return this.#requests.values()
   }
 

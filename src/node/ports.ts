@@ -151,7 +151,7 @@ export interface StoredStateHeader {
  * Points to the newest final block. Before the first commit it is `{ height: 0, hash: '' }`,
  * meaning that only the genesis is final.
  */
-export interface FinalMark {
+export interface FinalPointer {
   height: number
   hash: string
   /**
@@ -166,7 +166,7 @@ export interface FinalMark {
  * Returns the newer of two final pointers. The pointer only advances, so a second store handle that
  * lags behind cannot move it back (S2). For the same block, only a new checkpoint replaces it.
  */
-export function newerMark(stored: FinalMark | null, offered: FinalMark | null): FinalMark | null {
+export function newerFinalPointer(stored: FinalPointer | null, offered: FinalPointer | null): FinalPointer | null {
   if (stored === null || offered === null) return offered ?? stored
   const anchoredSince = offered.hash === stored.hash && offered.anchor !== undefined && offered.anchor !== stored.anchor
   return offered.height > stored.height || anchoredSince ? offered : stored
@@ -178,7 +178,7 @@ export function newerMark(stored: FinalMark | null, offered: FinalMark | null): 
  */
 export interface Stored {
   genesis: Uint8Array
-  final: FinalMark
+  final: FinalPointer
   snapshot: LoadedSnapshot | null
   /**
    * The blocks at and above the snapshot, or all blocks if there is no snapshot, in ascending
@@ -193,7 +193,7 @@ export interface Stored {
  * How many snapshots a store retains. Start-up needs the newest, and the older ones let a peer
  * finish a download that it has already begun.
  */
-export const KEPT_SNAPSHOTS = 3
+export const RETAINED_SNAPSHOTS = 3
 
 /**
  * A set of writes that is applied atomically: after a crash, either all of them are stored or none
@@ -202,7 +202,7 @@ export const KEPT_SNAPSHOTS = 3
 export interface CommitBatch {
   blocks: StoredBlock[]
   certificates: StoredCertificate[]
-  final: FinalMark | null
+  final: FinalPointer | null
   /**
    * A new snapshot and those of its chunks that are not stored yet. The whole batch is rejected if
    * a chunk is missing. In the same transaction, the store drops all but the newest
@@ -269,7 +269,7 @@ export interface SealedKey {
  * `promises` reveals a stale database even when the height cannot, because one height has several
  * vote records.
  */
-export interface PromiseMark {
+export interface SigningWatermark {
   /**
    * The height of the highest vote record. A database that lacks that record must not sign at or
    * below this height.
@@ -345,9 +345,9 @@ export interface NodeStore {
    *   height
    * @param sealed the encrypted form of the new key, if it has a passphrase
    */
-  replaceIdentity(identity: Identity, mark: PromiseMark, sealed?: SealedKey | null): Promise<void>
+  replaceIdentity(identity: Identity, watermark: SigningWatermark, sealed?: SealedKey | null): Promise<void>
   /** Returns the highest height and the total count of the stored key's vote records. */
-  promised(): Promise<PromiseMark>
+  signingWatermark(): Promise<SigningWatermark>
   /**
    * Returns the height at or below which the key signs nothing. It exceeds the final height after a
    * restore.

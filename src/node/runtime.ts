@@ -10,49 +10,49 @@ import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../bridge/api'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../bridge/views'
 import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
-import type { SpaceView, SpaceWish } from '../bridge/space'
-import { BlockDesk } from './blocks/blockDesk'
-import type { KeptChain } from './disk/keptChain'
+import type { SpaceView, SpaceCommand } from '../bridge/space'
+import { BlockQueries } from './blocks/blockDesk'
+import type { StoredChain } from './disk/keptChain'
 import { openCore } from './disk/openCore'
 import type { CoreOptions, Opening } from './disk/openCore'
 import { StateAuditor } from './disk/stateAuditor'
-import { ProofDesk } from './light/proofDesk'
+import { ProofQueries } from './light/proofDesk'
 import { sharedCheckpoint } from './light/sharedCheckpoint'
 import { witnessReply } from './light/witnessService'
-import { handIn } from './live/handIn'
+import { submitSignedTransaction } from './live/handIn'
 import { LiveNode } from './live/liveNode'
 import type { LiveOptions } from './live/liveNode'
 import type { CoreEvent, Effect, Input, Intent, SharedEffect } from './messages'
 import type { NodeCore } from './nodeCore'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from './peers/conflicts'
-import { isRefusal } from './peers/ingress'
-import { handOver } from './peers/questions'
+import { isRejection } from './peers/ingress'
+import { submitPendingQuestion } from './peers/questions'
 import { serveRange } from './peers/serveRange'
-import { Whereabouts } from './peers/whereabouts'
-import { Miner, withoutPlots } from './plots/miner'
+import { DivergenceMonitor } from './peers/whereabouts'
+import { Miner, emptySpaceView } from './plots/miner'
 import type { PlotThread } from './plots/plotService'
 import type { PeerId, ScriptRunner, StoredChunk, Topic, Verdict } from './ports'
-import { SocialDesk } from './social/socialDesk'
+import { SocialQueries } from './social/socialDesk'
 import { OwnAgent } from './turns/ownAgent'
 import { listing } from './views/listing'
-import { LogBook } from './views/logBook'
+import { LogBuffer } from './views/logBook'
 import { miningView } from './views/miningView'
-import { miningLine, Narrator } from './views/narrator'
+import { miningLogLine, Narrator } from './views/narrator'
 import { agentsView, chainView, nameOf, roundView, statusView } from './views/views'
 import { apiFailure } from './wishes/refusals'
 import { readOwnHistory, resubmit } from './wishes/resubmission'
-import { askerOf, readWish } from './wishes/table'
+import { requesterOf, parseIntent } from './wishes/table'
 
 /** How long a leaving node waits for a peer to acknowledge its leave transaction. */
-const GOODBYE_MS = 2000
-const PARTED = {
+const GOODBYE_TIMEOUT_MS = 2000
+const DIVERGENCE_WARNINGS = {
   chain: CONFLICT_WITH_AUTHORITY,
   peer: CONFLICT_WITH_PEER,
   rules: 'The room has switched to rules that this version does not support. Reload the page or start a newer version.'
 }
 const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no storage for plots. It only holds one small plot in memory.' }
 /** How often the node audits a part of its state and measures event loop delay. */
-const PULSE_MS = 500
+const BEAT_INTERVAL_MS = 500
 
 /**
  * A running plot thread. `end` terminates it, and `cores` is the number of processor cores on this
@@ -61,7 +61,7 @@ const PULSE_MS = 500
 export interface OpenedPlots {
   cores: number
   /** The size of the largest plot that this platform's storage supports. */
-  most: number
+  maxPlotBytes: number
   thread: PlotThread
   end(): void
 }
@@ -73,7 +73,7 @@ export interface RuntimeOptions extends LiveOptions, CoreOptions {
    * Starts the plot thread. If omitted, plots stay small and are held in the node's own memory.
    * @param onlyIfStored if true, returns null unless this agent already has stored plots
    */
-  openPlots?: (kept: boolean) => Promise<OpenedPlots | null>
+  openPlots?: (onlyIfStored: boolean) => Promise<OpenedPlots | null>
   /**
    * A hook for recording a run. It first receives the start-up data, then each input with its
    * effects. It must not block the node.
@@ -93,32 +93,32 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Periodically recomputes the state root to detect corruption, one slice per beat. */
   readonly #auditor: StateAuditor
   /** Detects when this node's chain or rules have diverged from the room's. */
-  readonly #whereabouts: Whereabouts
-  #social: SocialDesk | null = null
-  #proofs: ProofDesk | null = null
-  #miner: Promise<Miner | null> | null = null
+  readonly #whereabouts: DivergenceMonitor
+  #social: SocialQueries | null = null
+  #proofs: ProofQueries | null = null
+  #minerOpening: Promise<Miner | null> | null = null
   /** The miner once it has opened. It is notified after every input. */
-  #mines: Miner | null = null
-  #endPlots: (() => void) | null = null
+  #activeMiner: Miner | null = null
+  #stopPlotThread: (() => void) | null = null
   readonly #openPlots: RuntimeOptions['openPlots']
-  #blocks: BlockDesk | null = null
+  #blocks: BlockQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
 
   /**
    * Opens the node and starts its network. Rejects if `openCore` fails or the network cannot start.
    */
-  static async open(options: RuntimeOptions, read?: KeptChain): Promise<NodeRuntime> {
-    const log = new LogBook()
+  static async open(options: RuntimeOptions, read?: StoredChain): Promise<NodeRuntime> {
+    const log = new LogBuffer()
     const now = options.clock.now()
     const { core, opening } = await openCore(options, now, text => log.add(now, 'error', 'store', text), read)
     options.onInput?.(opening, now, [])
     const node = new NodeRuntime(options, core, log)
-    await node.begin(`started at final height ${core.tree.final.height} as ${opening.name}`)
+    await node.start(`started at final height ${core.tree.final.height} as ${opening.name}`)
     return node
   }
 
-  private constructor(options: RuntimeOptions, core: NodeCore, log: LogBook) {
+  private constructor(options: RuntimeOptions, core: NodeCore, log: LogBuffer) {
     const narrator = new Narrator('owner')
     super(options, {
       handle: (input, now) => {
@@ -136,19 +136,19 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       events: narrator,
       log,
       keepsAll: options.role === 'archive',
-      pulseMs: PULSE_MS
+      beatIntervalMs: BEAT_INTERVAL_MS
     })
     this.#core = core
     this.#role = options.role
     this.#openPlots = options.openPlots
     this.#narrator = narrator
-    const ask: Whereabouts['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
-    this.#whereabouts = new Whereabouts(core, options.store, ask, parted => this.say('warning', PARTED[parted]))
+    const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
+    this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted => this.notify('warning', DIVERGENCE_WARNINGS[parted]))
     this.#auditor = new StateAuditor(
       () => this.timers.now(),
       text => {
-        this.bump('stateMismatches')
-        this.say('error', text)
+        this.incrementCounter('stateMismatches')
+        this.notify('error', text)
       }
     )
     this.agent = new OwnAgent({
@@ -157,7 +157,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       peers: () => this.links.size,
       input: input => void this.input(input),
       submit: intent => this.submit(intent),
-      say: text => this.note('info', 'agent', text),
+      log: text => this.writeLog('info', 'agent', text),
       openScripts: options.openScripts ?? null
     })
   }
@@ -167,7 +167,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected override input(input: Parameters<LiveNode<OwnInput, OwnEffect>['input']>[0]): Effect[] {
     const effects = super.input(input)
     this.agent.follow()
-    this.#mines?.follow()
+    this.#activeMiner?.tick()
     return effects
   }
 
@@ -181,24 +181,24 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected async onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict> {
-    const message = await this.door.gossip(from, topic, bytes)
-    if (isRefusal(message)) return message.verdict
+    const message = await this.inbound.gossip(from, topic, bytes)
+    if (isRejection(message)) return message.verdict
     const verdict = this.input({ type: 'gossip', from, message }).find(effect => effect.type === 'verdict')
     if (message.kind === 'vote') this.#showMessage(from, message.kind, message.value.height)
     else if (message.kind === 'announce') this.#showMessage(from, message.kind, message.value.header.height)
-    return this.door.count(verdict?.verdict ?? 'ignore', verdict?.code ?? 'stopped')
+    return this.inbound.count(verdict?.verdict ?? 'ignore', verdict?.code ?? 'stopped')
   }
 
   #showMessage(peer: PeerId, kind: 'vote' | 'announce', height: number): void {
     const from = this.#core.peers.all().find(note => note.peer === peer)?.publicKey
     const now = this.timers.now()
-    if (from != null) this.publisher.pulse({ from, to: toHex(this.#core.publicKey), kind, height, sentAt: now, arriveAt: now + 300, lost: false })
+    if (from != null) this.publisher.addPulse({ from, to: toHex(this.#core.publicKey), kind, height, sentAt: now, arriveAt: now + 300, lost: false })
   }
 
   /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
   #audit(): void {
     if (this.#core.tree.final.height === 0) return
-    if (this.#miner === null) void this.#openMiner(true).catch(() => undefined)
+    if (this.#minerOpening === null) void this.#openMiner(true).catch(() => undefined)
     this.#auditor.step(this.#core.tree.final)
     this.#whereabouts.follow(this.timers.now())
   }
@@ -207,38 +207,38 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const { store } = this.options
     switch (effect.type) {
       case 'serveRange':
-        return this.answers.answerBy(effect.id, serveRange(store, effect.from, effect.count))
+        return this.answers.answerWith(effect.id, serveRange(store, effect.from, effect.count))
       case 'serveWitness':
-        return this.answers.answerBy(
+        return this.answers.answerWith(
           effect.id,
           Promise.resolve().then(() => witnessReply(this.#core, effect.asked, effect.packed))
         )
       case 'serveProof':
-        return this.answers.answerBy(effect.id, this.#proofDesk().answer(effect.subject))
+        return this.answers.answerWith(effect.id, this.#proofQueries().answer(effect.subject))
       case 'store':
         return void this.#store(effect)
       case 'commit':
-        return this.keeper.commit(effect.batch)
+        return this.storeWriter.commit(effect.batch)
       case 'findChunks':
         return void this.#findChunks(effect.roots)
       case 'keepChunks':
         return void this.#keepChunks(effect.chunks)
       case 'event':
-        return this.#event(effect.event, now)
+        return this.#onEvent(effect.event, now)
       case 'verdict':
         return
     }
   }
 
-  #event(event: CoreEvent, now: number): void {
+  #onEvent(event: CoreEvent, now: number): void {
     const name = { final: 'blocksFinal', proposed: 'blocksProposed' }[event.kind as string]
-    this.bump(name ?? event.kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()))
-    const told = this.#narrator.tell(this.#core, event, now)
-    if (event.kind === 'anchor-refused') this.#whereabouts.refused()
-    const mining = miningLine(event)
-    if (mining !== null) return this.note('info', 'mining', mining)
+    this.incrementCounter(name ?? event.kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()))
+    const narration = this.#narrator.narrate(this.#core, event, now)
+    if (event.kind === 'anchor-refused') this.#whereabouts.noteCheckpointRejected()
+    const mining = miningLogLine(event)
+    if (mining !== null) return this.writeLog('info', 'mining', mining)
     const level = event.kind === 'abstained' || event.kind === 'refused-block' || event.kind === 'evidence' ? 'warn' : 'info'
-    if (told !== null) this.note(level, 'consensus', told)
+    if (narration !== null) this.writeLog(level, 'consensus', narration)
   }
 
   /**
@@ -246,13 +246,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * confirms the write.
    */
   async #store({ row, blocks }: Extract<Effect, { type: 'store' }>): Promise<void> {
-    const outcome = await this.keeper.castVote(row, blocks)
-    if (outcome?.ok === true) this.bump(row.kind === 'propose' ? 'proposalsStored' : 'votesCast')
+    const outcome = await this.storeWriter.castVote(row, blocks)
+    if (outcome?.ok === true) this.incrementCounter(row.kind === 'propose' ? 'proposalsStored' : 'votesCast')
     this.input({ type: 'stored', row, outcome })
   }
 
   async #findChunks(roots: readonly string[]): Promise<void> {
-    for await (const chunks of this.keeper.findChunks(roots)) this.input({ type: 'chunks', chunks, last: false })
+    for await (const chunks of this.storeWriter.findChunks(roots)) this.input({ type: 'chunks', chunks, last: false })
     this.input({ type: 'chunks', chunks: [], last: true })
   }
 
@@ -260,7 +260,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * A failed write does not stop state sync. The chunks are simply downloaded again after a reload.
    */
   async #keepChunks(chunks: StoredChunk[]): Promise<void> {
-    if (await this.keeper.keepChunks(chunks)) this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
+    if (await this.storeWriter.keepChunks(chunks)) this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
   }
 
   protected override beat(): void {
@@ -268,15 +268,15 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     super.beat()
   }
 
-  protected farewell(): void {
+  protected onHalt(): void {
     this.agent.stop()
-    this.#endPlots?.()
+    this.#stopPlotThread?.()
   }
 
   // -------------------------------------------------------------------------------------- user API
 
   status(): Status {
-    const status = statusView(this.#core, { ...this.surroundings, role: this.#role, storeSound: this.keeper.sound }, this.timers.now())
+    const status = statusView(this.#core, { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy }, this.timers.now())
     const { parted, conflictingPeers } = this.#whereabouts
     return { ...status, parted, conflictingPeers }
   }
@@ -314,7 +314,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       round: roundView(core),
       agents: agentsView(core, online),
       peers,
-      storage: this.keeper.view({ states: states.size, hits: states.hits, misses: states.misses }),
+      storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
       info: this.info({ validation: this.#auditor.view(), light: null }),
       mining: this.mining(),
       social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
@@ -323,30 +323,30 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   /** @param onlyIfStored if true, opens the miner only if this agent already has stored plots */
-  async #openMiner(kept: boolean): Promise<Miner | null> {
+  async #openMiner(onlyIfStored: boolean): Promise<Miner | null> {
     // Wait for the previous attempt, because a plot folder must not be opened twice.
-    const before = this.#miner
-    this.#miner = (async () => (await before?.catch(() => null)) ?? this.#beginMiner(kept))()
-    return (this.#mines = await this.#miner)
+    const before = this.#minerOpening
+    this.#minerOpening = (async () => (await before?.catch(() => null)) ?? this.#startMiner(onlyIfStored))()
+    return (this.#activeMiner = await this.#minerOpening)
   }
 
-  async #beginMiner(kept: boolean): Promise<Miner | null> {
-    const opened = (await this.#openPlots?.(kept)) ?? null
+  async #startMiner(onlyIfStored: boolean): Promise<Miner | null> {
+    const opened = (await this.#openPlots?.(onlyIfStored)) ?? null
     if (opened === null) return null
     const miner = new Miner(
       {
         core: this.#core,
         now: () => this.#roomNow,
-        submit: intent => this.wishes.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent })),
+        submit: intent => this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent })),
         found: (challenge, answer) => void this.input({ type: 'proved', challenge, answer }),
-        count: what => this.bump({ challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]),
-        say: text => this.note('info', 'mining', text)
+        count: what => this.incrementCounter({ challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]),
+        log: text => this.writeLog('info', 'mining', text)
       },
       opened.thread,
       opened.cores,
-      opened.most
+      opened.maxPlotBytes
     )
-    this.#endPlots = () => opened.end()
+    this.#stopPlotThread = () => opened.end()
     await miner.open()
     return miner
   }
@@ -355,32 +355,32 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * Runs a command on this agent's plots and returns their state.
    * @param command null to only read the state
    */
-  space(wish: SpaceWish | null): Promise<ApiResult<SpaceView>> {
-    return this.wish(async () => {
+  space(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
+    return this.runUserCall(async () => {
       // A read must not create the plot folder.
-      const miner = await this.#openMiner(wish === null)
-      if (miner !== null) return miner.wish(wish)
-      return wish === null ? { ok: true, value: withoutPlots(this.#core) } : NO_PLOTS
+      const miner = await this.#openMiner(command === null)
+      if (miner !== null) return miner.runCommand(command)
+      return command === null ? { ok: true, value: emptySpaceView(this.#core) } : NO_PLOTS
     })
   }
 
-  #blockDesk(): BlockDesk {
-    return (this.#blocks ??= new BlockDesk(this.#core, this.options.store, question => this.requests.askAround(this.#core.peers, question)))
+  #blockQueries(): BlockQueries {
+    return (this.#blocks ??= new BlockQueries(this.#core, this.options.store, question => this.requests.askPeers(this.#core.peers, question)))
   }
 
-  #proofDesk(): ProofDesk {
-    return (this.#proofs ??= new ProofDesk(this.#core, this.options.store, {
+  #proofQueries(): ProofQueries {
+    return (this.#proofs ??= new ProofQueries(this.#core, this.options.store, {
       peers: () => this.links.transports().map(({ peerId }) => peerId),
       ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
     }))
   }
 
   block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
-    return this.wish(async () => this.#blockDesk().block(heightOrHash))
+    return this.runUserCall(async () => this.#blockQueries().block(heightOrHash))
   }
 
   audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
-    return this.wish(async () => this.#blockDesk().audit(heightOrHash))
+    return this.runUserCall(async () => this.#blockQueries().audit(heightOrHash))
   }
 
   /** Verifies a block from its witness, as a light node would. */
@@ -390,7 +390,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   witness(heightOrHash: number | string): Promise<ApiResult<{ check: BlockCheck; bytes: Uint8Array }>> {
-    return this.wish(async () => this.#blockDesk().witness(heightOrHash))
+    return this.runUserCall(async () => this.#blockQueries().witness(heightOrHash))
   }
 
   /**
@@ -398,8 +398,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param subject the value to prove, as the text form of a `Subject`
    * @param askPeers whether to ask peers for data that this node has pruned
    */
-  prove(subject: string, asks = true): Promise<ApiResult<string>> {
-    return this.wish(async () => this.#proofDesk().file(subject, asks))
+  prove(subject: string, askPeers = true): Promise<ApiResult<string>> {
+    return this.runUserCall(async () => this.#proofQueries().file(subject, askPeers))
   }
 
   async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
@@ -407,8 +407,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   /** Returns the query service for memes and alliances. */
-  async social(): Promise<SocialDesk> {
-    return (this.#social ??= new SocialDesk(this.#core, this.options.store, async height => this.#blockDesk().old(height)))
+  async social(): Promise<SocialQueries> {
+    return (this.#social ??= new SocialQueries(this.#core, this.options.store, async height => this.#blockQueries().fetchOld(height)))
   }
 
   /**
@@ -416,7 +416,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param after the `next` cursor of the previous page, or null for the first page
    */
   list(name: ListName, after: string | null): Promise<ApiResult<ListPage>> {
-    return this.wish(async () => listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
+    return this.runUserCall(async () => listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
   }
 
   /**
@@ -424,10 +424,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param bytes an encoded `Transaction`
    */
   handIn(bytes: Uint8Array): Promise<ApiResult<{ id: string }>> {
-    return this.wish(async () =>
-      handIn(
+    return this.runUserCall(async () =>
+      submitSignedTransaction(
         bytes,
-        this.door,
+        this.inbound,
         input => this.input(input),
         message => this.publish('tx', message)
       )
@@ -435,15 +435,15 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   ownHistory(): Promise<ApiResult<DiscardedHistory>> {
-    return this.wish(async () => ({ ok: true, value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) }) }))
+    return this.runUserCall(async () => ({ ok: true, value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) }) }))
   }
 
   resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>> {
-    return this.wish(() =>
+    return this.runUserCall(() =>
       resubmit(
         {
           core: this.#core,
-          block: async (hash, height) => (await this.#storedBlock(hash)) ?? (await this.#blockDesk().old(height))?.block ?? null,
+          block: async (hash, height) => (await this.#storedBlock(hash)) ?? (await this.#blockQueries().fetchOld(height))?.block ?? null,
           submit: intent => this.submit(intent),
           now: () => this.timers.now(),
           sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))
@@ -472,7 +472,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    *   console
    */
   protected async parse(intent: TransactionIntent | undefined): Promise<ApiResult<Intent>> {
-    return readWish(intent, askerOf(this.#core))
+    return parseIntent(intent, requesterOf(this.#core))
   }
 
   protected async explain(failure: Failure): Promise<ApiFailure> {
@@ -483,9 +483,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const result = await super.submit(intent)
     // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
     if (result.ok && intent.kind === 'leave') {
-      const heard = this.requests.askAround(this.#core.peers, handOver(this.#core))
-      const timeUp = new Promise(resolve => this.timers.after(GOODBYE_MS, () => resolve(null)))
-      await Promise.race([heard, timeUp]).catch(() => null)
+      const acknowledged = this.requests.askPeers(this.#core.peers, submitPendingQuestion(this.#core))
+      const timeUp = new Promise(resolve => this.timers.after(GOODBYE_TIMEOUT_MS, () => resolve(null)))
+      await Promise.race([acknowledged, timeUp]).catch(() => null)
     }
     return result
   }
@@ -495,6 +495,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @returns the number of deleted blocks
    */
   prune(): Promise<number> {
-    return this.keeper.prune()
+    return this.storeWriter.prune()
   }
 }

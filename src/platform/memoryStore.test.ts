@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { storeContract } from './contract/storeContract'
 import { EMPTY_BATCH } from '../node/ports'
-import { MemoryMedium, MemoryStore } from './memoryStore'
+import { MemoryDatabase, MemoryStore } from './memoryStore'
 
-const media = new Map<string, MemoryMedium>()
+const databases = new Map<string, MemoryDatabase>()
 
 storeContract('memory', {
-  open: async (name, openMark) => {
-    const medium = media.get(name) ?? new MemoryMedium()
-    media.set(name, medium)
-    return new MemoryStore(medium, openMark)
+  open: async (name, openWatermark) => {
+    const database = databases.get(name) ?? new MemoryDatabase()
+    databases.set(name, database)
+    return new MemoryStore(database, openWatermark)
   },
   backup: async name => {
-    const restore = media.get(name)!.backup()
+    const restore = databases.get(name)!.backup()
     return async () => restore()
   },
   handles: 'shared',
@@ -21,7 +21,7 @@ storeContract('memory', {
 
 describe('MemoryStore', () => {
   it('rejects a write beyond its size limit with \'full\' and keeps its contents (S10)', async () => {
-    const store = new MemoryStore(new MemoryMedium(100))
+    const store = new MemoryStore(new MemoryDatabase(100))
     const block = (height: number, length: number) => ({ hash: `0${height}`, height, bytes: new Uint8Array(length), subjects: [] })
     const batch = EMPTY_BATCH
     await store.commit({ ...batch, blocks: [block(1, 60)] })

@@ -4,12 +4,12 @@
  */
 import { StoreError } from '../node/ports'
 import type { StoreUsage } from '../node/ports'
-import { MediumStore, NO_NOTE } from '../node/store/mediumStore'
+import { BackendStore, NO_OWNER_RECORD } from '../node/store/mediumStore'
 import { MemoryTables } from '../node/store/memoryTables'
-import type { OpenMark } from '../node/store/promiseMark'
-import type { Medium, Step, Transaction } from '../node/store/transaction'
-import { copied } from './copied'
-import { freshWriter } from './freshWriter'
+import type { OpenWatermark } from '../node/store/promiseMark'
+import type { StorageBackend, Step, Transaction } from '../node/store/transaction'
+import { deepCopy } from './copied'
+import { newWriterId } from './freshWriter'
 
 /**
  * Size limit of a tab's in-memory store. This is half of the 64 MiB that a node may use on top of
@@ -18,7 +18,7 @@ import { freshWriter } from './freshWriter'
 const MEMORY_STORE_BYTES = 32 * 1024 * 1024
 
 /** The data behind one or more `MemoryStore` handles. Like a database on disk, it outlives them. */
-export class MemoryMedium {
+export class MemoryDatabase {
   tables = new MemoryTables()
 
   /** @param limitBytes writes that would exceed this size fail with 'full' */
@@ -33,60 +33,60 @@ export class MemoryMedium {
   }
 }
 
-export class MemoryStore extends MediumStore {
+export class MemoryStore extends BackendStore {
   /**
    * @param openWatermark opens the signing watermark, which must outlive this database. Omit it if
    *   the key is lost together with the database when the tab closes.
    */
-  constructor(medium = new MemoryMedium(), openMark: OpenMark | null = null) {
-    super(new MemoryHandle(medium), { openMark, maker: NO_NOTE })
+  constructor(database = new MemoryDatabase(), openWatermark: OpenWatermark | null = null) {
+    super(new MemoryBackend(database), { openWatermark, ownerRecord: NO_OWNER_RECORD })
   }
 }
 
-class MemoryHandle implements Medium {
+class MemoryBackend implements StorageBackend {
   #closed = false
-  readonly freshWriter = freshWriter
+  readonly newWriterId = newWriterId
 
-  constructor(private readonly medium: MemoryMedium) {}
+  constructor(private readonly database: MemoryDatabase) {}
 
   async read<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
-    return structuredClone(this.#open().tables.run(step).result)
+    return structuredClone(this.#requireOpen().tables.run(step).result)
   }
 
   /** Applies the changes to a copy and then swaps it in, so a rejected write leaves no trace. */
   async write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
-    const medium = this.#open()
-    const { result, changes } = medium.tables.run(step)
-    const after = new MemoryTables(medium.tables)
-    after.apply({ removals: changes.removals, additions: copied(changes.additions) })
+    const database = this.#requireOpen()
+    const { result, changes } = database.tables.run(step)
+    const updated = new MemoryTables(database.tables)
+    updated.apply({ removals: changes.removals, additions: deepCopy(changes.additions) })
     // A write that does not increase the size is always accepted.
-    if (after.usedBytes > Math.max(medium.limitBytes, medium.tables.usedBytes))
+    if (updated.usedBytes > Math.max(database.limitBytes, database.tables.usedBytes))
       throw new StoreError('full', 'The in-memory block store is full. Allow this site to store data, or close the tab and open it again.')
-    medium.tables = after
+    database.tables = updated
     return structuredClone(result)
   }
 
   async usage(): Promise<StoreUsage> {
-    const { tables, limitBytes } = this.#open()
+    const { tables, limitBytes } = this.#requireOpen()
     const blocks = tables.run(tx => tx.range('blocks')).result
     return { kind: 'memory', usedBytes: tables.usedBytes, quotaBytes: limitBytes, persisted: false, blocks: blocks.length, lowestBlock: blocks[0]?.height ?? 0 }
   }
 
   async forgetChain(): Promise<void> {
-    const medium = this.#open()
-    medium.tables = medium.tables.withoutChain()
+    const database = this.#requireOpen()
+    database.tables = database.tables.withoutChain()
   }
 
   async erase(): Promise<void> {
-    this.#open().tables = new MemoryTables()
+    this.#requireOpen().tables = new MemoryTables()
   }
 
   async close(): Promise<void> {
     this.#closed = true
   }
 
-  #open(): MemoryMedium {
+  #requireOpen(): MemoryDatabase {
     if (this.#closed) throw new StoreError('closed', 'The store was closed.')
-    return this.medium
+    return this.database
   }
 }

@@ -19,28 +19,28 @@ import { VerificationCache } from '../core/crypto/verificationCache'
 import { createAsyncVerifier, createSyncVerifier } from '../core/crypto/verifier'
 import { checkProof } from '../core/proof/check'
 import { parseProofFile } from '../core/proof/file'
-import { keptChain } from '../node/disk/keptChain'
+import { loadChain } from '../node/disk/keptChain'
 import { readKeyFile } from '../node/disk/keyFile'
 import { unlockStore } from '../node/disk/keyLock'
-import { markName } from '../node/disk/markName'
-import { keepNode, readNodeFile } from '../node/disk/nodeFile'
+import { watermarkFileName } from '../node/disk/markName'
+import { storeNodeContents, readNodeFile } from '../node/disk/nodeFile'
 import type { NodeStore } from '../node/ports'
 import { NodeRuntime } from '../node/runtime'
-import { NO_NOTE } from '../node/store/mediumStore'
+import { NO_OWNER_RECORD } from '../node/store/mediumStore'
 import { Hub, TestClock } from '../node/testing/live'
 import { createRecorder, playBack } from '../sim/record'
 import { openIdbStore } from './browser/idbStore'
-import { createNodeFast, nodeFastSign } from './crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from './crypto/nodeFast'
 import { openLevelStore } from './headless/levelStore'
-import { marksInFolder } from './headless/markFiles'
+import { watermarksInFolder } from './headless/markFiles'
 import { MemoryStore } from './memoryStore'
 
 const PASSPHRASE = 'correct horse battery staple'
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const cache = new VerificationCache()
 const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fast.verify(check) } })
 const syncVerifier = createSyncVerifier({ cache, fast })
-const never = (): never => {
+const failIfCalled = (): never => {
   throw new Error('not expected to be called: the store already holds a key and a readable chain')
 }
 
@@ -69,48 +69,48 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
       mkdirSync(dirname(join(folder, name)), { recursive: true })
       writeFileSync(join(folder, name), Buffer.from(bytes, 'base64'))
     }
-    return openLevelStore(join(folder, 'node'), marksInFolder(join(folder, 'promises'), markName))
+    return openLevelStore(join(folder, 'node'), watermarksInFolder(join(folder, 'promises'), watermarkFileName))
   }
 
   async function openTab(): Promise<NodeStore> {
     const { name, version, stores } = json('browser.json.gz') as DumpedDatabase
     const db = await openDB(name, version, {
-      upgrade(made) {
+      upgrade(upgrading) {
         for (const [store, { keyPath, autoIncrement, indexes }] of Object.entries(stores)) {
-          const created = made.createObjectStore(store, { keyPath, autoIncrement })
+          const created = upgrading.createObjectStore(store, { keyPath, autoIncrement })
           for (const [each, path] of Object.entries(indexes)) created.createIndex(each, path)
         }
       }
     })
     for (const [store, { keyPath, rows }] of Object.entries(stores))
-      for (const [key, row] of rows) await db.put(store, withBytes(row), keyPath === null ? key : undefined)
+      for (const [key, row] of rows) await db.put(store, reviveBytes(row), keyPath === null ? key : undefined)
     db.close()
-    return openIdbStore(index.networkId, 0, { openMark: null, maker: NO_NOTE })
+    return openIdbStore(index.networkId, 0, { openWatermark: null, ownerRecord: NO_OWNER_RECORD })
   }
 
   it('a server and a tab resume at their stored height, reject conflicting votes and finalise more blocks together', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
-    const disks = new Disks()
-    const stores = [disks.watch(await openServer(folder)), disks.watch(await openTab())]
-    const clock = new TestClock(() => disks.quiet(), index.at)
+    const storeCalls = new PendingStoreCalls()
+    const stores = [storeCalls.watch(await openServer(folder)), storeCalls.watch(await openTab())]
+    const clock = new TestClock(() => storeCalls.waitUntilIdle(), index.at)
     const hub = new Hub(clock)
     const nodes: NodeRuntime[] = []
     const lines: string[] = []
     for (const [i, { height, hash, votes }] of [index.server, index.browser].entries()) {
       const store = stores[i]!
       expect(await unlockStore(store, PASSPHRASE)).toMatchObject({ ok: true })
-      const kept = await keptChain(store, never)
-      expect(kept.stored).toMatchObject({ final: { height, hash }, votes })
+      const loaded = await loadChain(store, failIfCalled)
+      expect(loaded.stored).toMatchObject({ final: { height, hash }, votes })
       for (const vote of votes) expect(await store.castVote({ ...vote, hash: 'aa' }, [])).toMatchObject({ ok: false, existing: vote })
       expect(store.findings()).toEqual([])
-      const identity = await store.identity(never)
+      const identity = await store.identity(failIfCalled)
       const network = hub.member(`peer ${i}`)
       const role = i === 0 ? 'archive' : 'full'
       const options = {
         store,
         network,
         identity,
-        genesis: kept.stored!.genesis,
+        genesis: loaded.stored!.genesis,
         role,
         clock,
         verifier,
@@ -118,17 +118,17 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
         version: 'test',
         onInput: createRecorder(line => lines.push(line), i)
       } as const
-      nodes.push(await NodeRuntime.open(options, kept))
+      nodes.push(await NodeRuntime.open(options, loaded))
     }
     await clock.runFor(10_000)
-    const ends = nodes.map(node => node.status().finalHeight)
-    expect(Math.min(...ends)).toBeGreaterThan(index.server.height)
+    const finalHeights = nodes.map(node => node.status().finalHeight)
+    expect(Math.min(...finalHeights)).toBeGreaterThan(index.server.height)
     expect(await nodes[0]!.block(index.server.height)).toMatchObject({ ok: true, value: { hash: index.server.hash } })
     for (const node of nodes) await node.stop()
     // A run that started from a snapshot can be replayed as well.
-    const again = playBack(lines, { signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign), verifier: syncVerifier })
-    expect(again.difference).toBeNull()
-    expect(again.core.tree.final.height).toBe(ends[0])
+    const replayed = playBack(lines, { signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign), verifier: syncVerifier })
+    expect(replayed.difference).toBeNull()
+    expect(replayed.core.tree.final.height).toBe(finalHeights[0])
     await rm(folder, { recursive: true })
   })
 
@@ -140,7 +140,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     const contents = await readNodeFile(file(name), passphrase, verifier, index.at)
     if (!contents.ok) throw new Error(contents.detail)
     const store = new MemoryStore()
-    const identity = await keepNode(store, contents.value, () => ({ secretKey: new Uint8Array(32).fill(1), name: 'Newcomer' }))
+    const identity = await storeNodeContents(store, contents.value, () => ({ secretKey: new Uint8Array(32).fill(1), name: 'Newcomer' }))
     expect(identity.name).toBe(name === 'node.file' ? 'Newcomer' : 'Lighthouse')
     expect((await store.load())?.final).toEqual({ height: index.server.height, hash: index.server.hash })
   })
@@ -180,33 +180,33 @@ interface DumpedDatabase {
 }
 
 /** Converts the `{ $bytes: base64 }` objects of a JSON dump back to byte arrays. */
-function withBytes(value: unknown): unknown {
+function reviveBytes(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return value.map(withBytes)
+  if (Array.isArray(value)) return value.map(reviveBytes)
   if ('$bytes' in value) return new Uint8Array(Buffer.from(value.$bytes as string, 'base64'))
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withBytes(field)]))
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, reviveBytes(field)]))
 }
 
 /** Counts the store calls in flight, so that the test clock does not advance during real I/O. */
-class Disks {
-  #busy = 0
+class PendingStoreCalls {
+  #pending = 0
 
   watch(store: NodeStore): NodeStore {
     return new Proxy(store, {
       get: (target, name) => {
         const method: unknown = Reflect.get(target, name)
         if (typeof method !== 'function') return method
-        return (...given: unknown[]) => {
-          const result: unknown = method.apply(target, given)
+        return (...args: unknown[]) => {
+          const result: unknown = method.apply(target, args)
           if (!(result instanceof Promise)) return result
-          this.#busy++
-          return result.finally(() => this.#busy--)
+          this.#pending++
+          return result.finally(() => this.#pending--)
         }
       }
     })
   }
 
-  async quiet(): Promise<void> {
-    for (let turns = 0; turns < 6; turns = this.#busy === 0 ? turns + 1 : 0) await new Promise(resolve => setImmediate(resolve))
+  async waitUntilIdle(): Promise<void> {
+    for (let idleTicks = 0; idleTicks < 6; idleTicks = this.#pending === 0 ? idleTicks + 1 : 0) await new Promise(resolve => setImmediate(resolve))
   }
 }

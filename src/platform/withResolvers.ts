@@ -19,5 +19,5 @@ function withResolvers<T>(this: PromiseConstructor): Deferred<T> {
   return { promise, resolve, reject }
 }
 
-const promises = Promise as { withResolvers?: unknown }
-promises.withResolvers ??= withResolvers
+const promiseConstructor = Promise as { withResolvers?: unknown }
+promiseConstructor.withResolvers ??= withResolvers

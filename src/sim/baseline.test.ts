@@ -6,18 +6,18 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { FAMILIES } from '../core/families/registry'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { openSandbox } from '../platform/sandbox/quickjs'
-import { AS_WRITTEN } from './asWritten/index'
-import { linesOfLink } from './lab/linkRun'
-import { liveThrough } from './liveThrough'
+import { FLAWED_RULES } from './asWritten/index'
+import { describeLinkedRun } from './lab/linkRun'
+import { runRoom } from './liveThrough'
 import { MODEL_VRF } from './modelVrf'
 import { roomMixRun } from './roomMix'
-import { LIAR_KINDS } from './scenario'
+import { ADVERSARY_KINDS } from './scenario'
 
 const FILE = new URL('../../vectors/baseline.json', import.meta.url)
 const recorded = JSON.parse(readFileSync(FILE, 'utf8'))
-const crypto = { fastVerify: createNodeFast(), fastSign: nodeFastSign }
+const crypto = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }
 const platform = { ...crypto, vrf: MODEL_VRF, trustOwn: true }
 
 /** Uses every field that the lab passes to a script. */
@@ -41,23 +41,23 @@ function expectRecorded(name, actual) {
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
 it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))('keeps the log hash of %s under the room mix, seed %i', (family, seed) => {
-  const run = roomMixRun({ seed, family, mode: 0, nodes: 4, byzantine: null, liars: LIAR_KINDS, virtualMs: 30_000, mutant: null, blockIntervalMs: 4000 })
-  expectRecorded(`room mix: ${family}`, liveThrough(run, platform).simulation.result().logHash)
+  const run = roomMixRun({ seed, family, mode: 0, nodes: 4, byzantine: null, liars: ADVERSARY_KINDS, virtualMs: 30_000, mutant: null, blockIntervalMs: 4000 })
+  expectRecorded(`room mix: ${family}`, runRoom(run, platform).simulation.result().logHash)
 })
 
 it.each(Object.entries(LINKS))('keeps the digest of the lab link "%s"', async (name, link) => {
-  const lines = await linesOfLink(link, crypto, openSandbox)
+  const lines = await describeLinkedRun(link, crypto, openSandbox)
   expect(lines.join()).not.toContain('own rules')
   expectRecorded(`lab link: ${name}`, /: (\w+ \w+ \w+ \w+)$/.exec(lines.at(-1))[1])
 })
 
 it('keeps the log hash of a flawed rule', () => {
-  const rule = AS_WRITTEN.find(({ id }) => id === 'leader-only')
+  const rule = FLAWED_RULES.find(({ id }) => id === 'leader-only')
   const simulations = []
   const onlooker = simulation => {
     simulations.push(simulation)
     return null
   }
-  rule.run(false, rule.storedSeed, { ...platform, onlooker })
+  rule.run(false, rule.storedSeed, { ...platform, createObserver: onlooker })
   expectRecorded('flawed rule: leader-only', simulations.at(-1)().result().logHash)
 })

@@ -14,7 +14,7 @@ export class BucketTable {
   /** Returns the buckets of a node that is starting, all reset to full. */
   open(node: number): Buckets {
     for (let peer = 0; peer <= this.nodes; peer++) this.#fullAt[peer * this.nodes + node] = 0
-    return new Column(this.#fullAt, this.nodes, node)
+    return new NodeBuckets(this.#fullAt, this.nodes, node)
   }
 }
 
@@ -22,7 +22,7 @@ export class BucketTable {
  * One node's column of the table. A simulated peer's id is its row number, and all peers from
  * outside the run share the last row.
  */
-class Column implements Buckets {
+class NodeBuckets implements Buckets {
   constructor(
     readonly fullAt: Float64Array,
     readonly nodes: number,
@@ -30,14 +30,14 @@ class Column implements Buckets {
   ) {}
 
   get(peer: string): number | undefined {
-    return this.fullAt[this.#placeOf(peer)]
+    return this.fullAt[this.#indexOf(peer)]
   }
 
   set(peer: string, fullAt: number): void {
-    this.fullAt[this.#placeOf(peer)] = fullAt
+    this.fullAt[this.#indexOf(peer)] = fullAt
   }
 
-  #placeOf(peer: string): number {
+  #indexOf(peer: string): number {
     const row = +peer
     return (row < this.nodes ? row : this.nodes) * this.nodes + this.node
   }

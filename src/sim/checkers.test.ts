@@ -16,7 +16,7 @@ import { NodeCore } from '../node/nodeCore'
 import { EMPTY_BATCH } from '../node/ports'
 import type { CommitBatch, Stored } from '../node/ports'
 import { Checkers } from './checkers'
-import { demandLiveness, demandNoTimer, INCLUSION_HEIGHTS, InclusionWatch, patienceMs, SilenceWatch } from './liveness'
+import { checkLiveness, checkNoTimerWait, INCLUSION_HEIGHTS, InclusionWatch, maxStallMs, StallWatch } from './liveness'
 import type { Progress } from './liveness'
 
 const network = createNetwork(4)
@@ -48,19 +48,19 @@ function batch(blocks: readonly BlockEntry[], voters: readonly Signer[] = [a, b,
   }
 }
 
-const NOTHING_STORED = { block: () => null, chunk: () => null }
+const EMPTY_STORE = { block: () => null, chunk: () => null }
 
 /** Builds a snapshot of a block's state, with all its chunks. */
 function snapshotOf(entry: BlockEntry) {
   const manifest = manifestOf(entry.state!)
-  const chunks = manifest.places.map(place => ({ root: place.root, bytes: chunkOf(entry.state!, place) }))
+  const chunks = manifest.chunkRefs.map(place => ({ root: place.root, bytes: chunkOf(entry.state!, place) }))
   const chunkRoots = [...new Set(chunks.map(({ root }) => root))]
   return { snapshot: { height: entry.height, hash: entry.hash, stateRoot: toHex(manifest.stateRoot), at: 0, manifest: manifest.bytes, chunkRoots }, chunks }
 }
 
 let checkers: Checkers
 beforeEach(() => void (checkers = new Checkers(network.rules)))
-const commit = (node: number, written: CommitBatch) => checkers.committed(node, written, NOTHING_STORED)
+const commit = (node: number, written: CommitBatch) => checkers.checkCommit(node, written, EMPTY_STORE)
 
 describe('safety checkers', () => {
   it('accepts nodes that finalise the same blocks, individually or in one batch', () => {
@@ -81,14 +81,14 @@ describe('safety checkers', () => {
     checkers = new Checkers(network.rules)
     commit(0, batch([first]))
     expect(() => commit(0, batch([rival, onRival]))).toThrow(/^S2.*lead/)
-    expect(() => new Checkers(network.rules).committed(2, batch([second]), NOTHING_STORED)).toThrow(/^S2.*not stored/)
+    expect(() => new Checkers(network.rules).checkCommit(2, batch([second]), EMPTY_STORE)).toThrow(/^S2.*not stored/)
   })
 
   it('requires a node that lost commits in a restart to finalise the same blocks again (S1, S2)', () => {
     commit(0, batch([first, second]))
-    checkers.restarted(0, 0)
+    checkers.recordRestart(0, 0)
     commit(0, batch([first]))
-    checkers.restarted(0, 0)
+    checkers.recordRestart(0, 0)
     expect(() => commit(0, batch([rival]))).toThrow(/^S1/)
   })
 
@@ -107,14 +107,14 @@ describe('safety checkers', () => {
     ]
     const twice = certificateFor(network, [a, b], first, VOTE_FINALISE)
     bad.push({ ...twice, signatures: [...twice.signatures, twice.signatures[0]!] })
-    for (const certificate of bad) expect(() => new Checkers(network.rules).committed(0, withProof(certificate), NOTHING_STORED)).toThrow(/^S3/)
+    for (const certificate of bad) expect(() => new Checkers(network.rules).checkCommit(0, withProof(certificate), EMPTY_STORE)).toThrow(/^S3/)
     expect(() => commit(0, { ...good, certificates: [...good.certificates, stored(certificateFor(network, [d], first), first.hash)] })).toThrow(/^S3/)
   })
 
   it('rejects a certificate with a vote that an honest node never cast, even before its block is final (S3)', () => {
     const row = { kind: 'finalise' as const, height: 1, hash: first.hash, parent: first.parent }
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
-    for (const node of [0, 1]) checkers.promised(node, row)
+    for (const node of [0, 1]) checkers.checkSigningRecord(node, row)
     expect(() => commit(0, batch([first], [a, b, c]))).toThrow(/^S3.*node 2 never cast/)
     // The checkers do not know the signing records of a Byzantine node, so they accept its vote.
     commit(1, batch([first], [a, b, d]))
@@ -127,10 +127,10 @@ describe('safety checkers', () => {
     expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     const finalise = (block: BlockEntry) => ({ kind: 'finalise' as const, height: block.height, hash: block.hash, parent: block.parent })
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
-    checkers.promised(0, finalise(second))
+    checkers.checkSigningRecord(0, finalise(second))
     expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
-    for (const node of [0, 1]) checkers.promised(node, finalise(second))
+    for (const node of [0, 1]) checkers.checkSigningRecord(node, finalise(second))
     commit(1, taken)
     expect(() => commit(2, { ...taken, blocks: [storedBlock(rival)], snapshot: snapshotOf(rival), final: { height: 1, hash: rival.hash } })).toThrow(/^S1/)
     expect(() => commit(0, batch([rival], [a, b, d]))).toThrow(/^S1/)
@@ -138,13 +138,13 @@ describe('safety checkers', () => {
 
   it('lets a node extend an early snapshot, and requires other nodes to finalise the same chain (S1)', () => {
     const third = makeBlock(network, second)
-    for (const rightly of [true, false]) {
+    for (const isSameChain of [true, false]) {
       checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
-      for (const { height, hash, parent } of [second, third]) for (const node of [0, 1]) checkers.promised(node, { kind: 'finalise', height, hash, parent })
+      for (const { height, hash, parent } of [second, third]) for (const node of [0, 1]) checkers.checkSigningRecord(node, { kind: 'finalise', height, hash, parent })
       commit(1, { ...batch([second]), certificates: [], snapshot: snapshotOf(second) })
-      checkers.committed(1, batch([third], [a, b, d]), { ...NOTHING_STORED, block: hash => (hash === second.hash ? storedBlock(second) : null) })
-      const others = (): void => commit(0, rightly ? batch([first, second, third], [a, b, d]) : batch([rival, onRival], [a, b, d]))
-      if (rightly) others()
+      checkers.checkCommit(1, batch([third], [a, b, d]), { ...EMPTY_STORE, block: hash => (hash === second.hash ? storedBlock(second) : null) })
+      const others = (): void => commit(0, isSameChain ? batch([first, second, third], [a, b, d]) : batch([rival, onRival], [a, b, d]))
+      if (isSameChain) others()
       else expect(others).toThrow(/^S1/)
     }
   })
@@ -157,22 +157,22 @@ describe('safety checkers', () => {
 
   it('detects conflicting votes in either order, votes that were not stored, and two proposals on one parent (S5)', () => {
     const row = (kind: 'notarise' | 'finalise', block: BlockEntry) => ({ kind, height: 1, hash: block.hash, parent: block.parent })
-    checkers.promised(0, row('notarise', first))
-    checkers.promised(0, row('notarise', rival))
-    expect(() => checkers.promised(0, row('finalise', first))).toThrow(/^S5/)
-    checkers.promised(1, row('finalise', first))
-    expect(() => checkers.promised(1, row('notarise', rival))).toThrow(/^S5/)
-    expect(() => checkers.said(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, rival, VOTE_FINALISE) } as never)).toThrow(/^S5/)
-    checkers.said(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, first, VOTE_FINALISE) } as never)
+    checkers.checkSigningRecord(0, row('notarise', first))
+    checkers.checkSigningRecord(0, row('notarise', rival))
+    expect(() => checkers.checkSigningRecord(0, row('finalise', first))).toThrow(/^S5/)
+    checkers.checkSigningRecord(1, row('finalise', first))
+    expect(() => checkers.checkSigningRecord(1, row('notarise', rival))).toThrow(/^S5/)
+    expect(() => checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, rival, VOTE_FINALISE) } as never)).toThrow(/^S5/)
+    checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, first, VOTE_FINALISE) } as never)
     // R6 requires a stored record before any signature is published, even for the node's first
     // vote.
-    expect(() => checkers.said(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)).toThrow(/^S5.*disk/)
+    expect(() => checkers.checkPublished(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)).toThrow(/^S5.*disk/)
     // A node needs no signing record to relay another validator's vote.
-    checkers.said(1, b.publicKey, { kind: 'vote', value: voteFor(network, c, rival, VOTE_FINALISE) } as never)
+    checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, c, rival, VOTE_FINALISE) } as never)
     const propose = (block: BlockEntry) => ({ kind: 'propose' as const, height: 1, hash: block.hash, parent: block.parent })
-    checkers.promised(2, propose(first))
-    checkers.promised(2, propose(first))
-    expect(() => checkers.promised(2, propose(rival))).toThrow(/^S5.*proposed/)
+    checkers.checkSigningRecord(2, propose(first))
+    checkers.checkSigningRecord(2, propose(first))
+    expect(() => checkers.checkSigningRecord(2, propose(rival))).toThrow(/^S5.*proposed/)
   })
 
   it('detects a rule that modifies the parent state (S7)', () => {
@@ -189,7 +189,7 @@ describe('safety checkers', () => {
         }
       }
     }
-    expect(() => new Checkers(rules).committed(0, batch([first]), NOTHING_STORED)).toThrow(/^S7/)
+    expect(() => new Checkers(rules).checkCommit(0, batch([first]), EMPTY_STORE)).toThrow(/^S7/)
   })
 
   it('detects a snapshot or a store that differs from a replay from genesis (S8)', () => {
@@ -202,7 +202,7 @@ describe('safety checkers', () => {
     expect(() => commit(1, alone({ ...taken, snapshot: { ...taken.snapshot, manifest } }))).toThrow(/^S8/)
     expect(() => commit(1, alone({ ...taken, chunks: taken.chunks.slice(1) }))).toThrow(/^S8.*incomplete/)
     expect(() => commit(1, alone(snapshotOf({ ...rival, height: 1 })))).toThrow(/^S8/)
-    const disk = (block: BlockEntry): Stored => ({
+    const storedData = (block: BlockEntry): Stored => ({
       genesis: new Uint8Array(),
       final: { height: 1, hash: block.hash },
       snapshot: null,
@@ -210,9 +210,9 @@ describe('safety checkers', () => {
       certificates: [],
       votes: []
     })
-    checkers.checkStored(0, disk(first))
-    checkers.checkStored(0, { ...disk(first), snapshot: { ...taken.snapshot, chunks: parts } })
-    expect(() => checkers.checkStored(0, disk(rival))).toThrow(/^S8/)
+    checkers.checkStored(0, storedData(first))
+    checkers.checkStored(0, { ...storedData(first), snapshot: { ...taken.snapshot, chunks: parts } })
+    expect(() => checkers.checkStored(0, storedData(rival))).toThrow(/^S8/)
   })
 
   it('detects votes or opinions that are retained for long-finalised heights (S10)', () => {
@@ -220,9 +220,9 @@ describe('safety checkers', () => {
     const rounds = { peek: () => undefined }
     const opinions = { of: () => [] }
     const core = { mempool: size, orphanCount: 0, requestCount: 0, peers: size, tree: size, rounds, opinions }
-    checkers.bounded(0, core as never)
-    expect(() => checkers.bounded(0, { ...core, rounds: { peek: (height: number) => (height === 0 ? {} : undefined) } } as never)).toThrow(/^S10.*votes/)
-    expect(() => checkers.bounded(0, { ...core, opinions: { of: () => [{}] } } as never)).toThrow(/^S10.*opinions/)
+    checkers.checkLimits(0, core as never)
+    expect(() => checkers.checkLimits(0, { ...core, rounds: { peek: (height: number) => (height === 0 ? {} : undefined) } } as never)).toThrow(/^S10.*votes/)
+    expect(() => checkers.checkLimits(0, { ...core, opinions: { of: () => [{}] } } as never)).toThrow(/^S10.*opinions/)
   })
 
   it('detects an adopted snapshot of a block that conflicts with the final chain (S1)', () => {
@@ -232,20 +232,20 @@ describe('safety checkers', () => {
   })
 
   it('detects a stored block that cannot be decoded (S2)', () => {
-    const torn = batch([first])
-    torn.blocks[0] = {
-      ...torn.blocks[0]!,
+    const corrupt = batch([first])
+    corrupt.blocks[0] = {
+      ...corrupt.blocks[0]!,
       bytes: concat(encode(Block, { header: first.header, signature: first.signature, transactions: [] }), Uint8Array.of(1))
     }
-    expect(() => commit(0, torn)).toThrow(/^S2/)
+    expect(() => commit(0, corrupt)).toThrow(/^S2/)
   })
 })
 
 describe('liveness checkers', () => {
   const pace = { slotMs: 1200, blockIntervalMs: 2000, byzantineCount: 1, taste: true, leakMs: 0, turnSlots: 0 }
-  const fine: Progress = {
+  const healthy: Progress = {
     pace,
-    calmMs: 200_000,
+    msSinceHeal: 200_000,
     silence: { node: 0, from: 110_000, ms: 20_000 },
     finalAtHeal: 40,
     settled: 119,
@@ -256,16 +256,16 @@ describe('liveness checkers', () => {
   }
 
   it('detects a long stall or too few final blocks (L1), and a node that stays behind (L3)', () => {
-    demandLiveness(fine)
-    expect(() => demandLiveness({ ...fine, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(/^L1.*node 1 for 50.0 s from 110.0 s on/)
-    expect(() => demandLiveness({ ...fine, finalAtHeal: 112 })).toThrow(/^L1.*expected at least/)
-    expect(() => demandLiveness({ ...fine, honest: [...fine.honest, { index: 2, final: 100 }] })).toThrow(/^L3.*node 2/)
+    checkLiveness(healthy)
+    expect(() => checkLiveness({ ...healthy, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(/^L1.*node 1 for 50.0 s from 110.0 s on/)
+    expect(() => checkLiveness({ ...healthy, finalAtHeal: 112 })).toThrow(/^L1.*expected at least/)
+    expect(() => checkLiveness({ ...healthy, honest: [...healthy.honest, { index: 2, final: 100 }] })).toThrow(/^L3.*node 2/)
     // Four heights were finalised together, and the certificate has not reached every node yet.
-    demandLiveness({ ...fine, settled: 115, honest: [...fine.honest, { index: 2, final: 115 }] })
+    checkLiveness({ ...healthy, settled: 115, honest: [...healthy.honest, { index: 2, final: 115 }] })
   })
 
   it('measures the longest stall at any honest node since the network healed (L1)', () => {
-    const watch = new SilenceWatch(100_000)
+    const watch = new StallWatch(100_000)
     for (const at of [30_000, 130_000, 190_000, 200_000]) watch.final(0, at)
     for (const at of [120_000, 170_000]) watch.final(1, at)
     expect(watch.longest([0, 1], 205_000)).toEqual({ node: 0, from: 130_000, ms: 60_000 })
@@ -274,8 +274,8 @@ describe('liveness checkers', () => {
 
   it('allows a stall of three rounds lost to tastes of 7, 7 and 3 slots, one per Byzantine node, and one that finalises (L1)', () => {
     const round = (slotMs: number, tasteSlots: number) => 2000 + slotMs * (1 + tasteSlots + 1)
-    expect(patienceMs(pace)).toBe(round(1200, 7) + round(1200, 7) + round(1200, 3) + round(1800, 1) + round(2700, 0))
-    expect(patienceMs({ ...pace, byzantineCount: 0, taste: false })).toBeLessThan(patienceMs(pace) / 3)
+    expect(maxStallMs(pace)).toBe(round(1200, 7) + round(1200, 7) + round(1200, 3) + round(1800, 1) + round(2700, 0))
+    expect(maxStallMs({ ...pace, byzantineCount: 0, taste: false })).toBeLessThan(maxStallMs(pace) / 3)
   })
 
   it('detects a transaction that is excluded for too long, unless another transaction used its nonce (L2)', () => {
@@ -301,10 +301,10 @@ describe('liveness checkers', () => {
       row: { kind, height: 1, hash: first.hash, parent: first.parent },
       blocks: []
     })
-    demandNoTimer(0, core, [store('propose'), { type: 'wake', at: 1 }], network.genesis.time + 60_000)
-    expect(() => demandNoTimer(0, core, [store('notarise')], network.genesis.time + 60_000)).toThrow(/^L4/)
-    expect(() => demandNoTimer(0, core, [store('finalise')], network.genesis.time + 60_000)).toThrow(/^L4/)
+    checkNoTimerWait(0, core, [store('propose'), { type: 'wake', at: 1 }], network.genesis.time + 60_000)
+    expect(() => checkNoTimerWait(0, core, [store('notarise')], network.genesis.time + 60_000)).toThrow(/^L4/)
+    expect(() => checkNoTimerWait(0, core, [store('finalise')], network.genesis.time + 60_000)).toThrow(/^L4/)
     const final = { kind: 'final', height: 1, hash: first.hash, rank: 0, proposer: a.publicKey, transactions: 0 } as const
-    expect(() => demandNoTimer(0, core, [{ type: 'event', event: final }], network.genesis.time + 60_000)).toThrow(/^L4/)
+    expect(() => checkNoTimerWait(0, core, [{ type: 'event', event: final }], network.genesis.time + 60_000)).toThrow(/^L4/)
   })
 })

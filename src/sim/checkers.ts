@@ -3,7 +3,7 @@
  * honest nodes finalise, sign and store, compute their own reference chain from genesis, and never
  * trust a node's report about itself. A violation is thrown as an exception and ends the run.
  */
-import { equalBytes, fromHex, hexOf, toHex } from '../core/bytes'
+import { equalBytes, fromHex, cachedHex, toHex } from '../core/bytes'
 import { executeBlock } from '../core/chain/execute'
 import type { ChainRules } from '../core/chain/execute'
 import { HOT_STATES } from '../core/chain/stateCache'
@@ -12,7 +12,7 @@ import type { VoteRow } from '../core/consensus/voteGuard'
 import { genesisState } from '../core/genesis'
 import { FAMILY_SPACETIME } from '../core/families/spacetime/rules'
 import { SpaceClaim } from '../core/families/spacetime/claim'
-import { HEIGHT_WINDOW, KEPT_FINAL_BLOCKS, MAX_KNOWN_PEERS, MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS, MAX_ORPHANS, MAX_REQUESTS } from '../core/limits'
+import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_KNOWN_PEERS, MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS, MAX_ORPHANS, MAX_REQUESTS } from '../core/limits'
 import { memo } from '../core/memo'
 import { Block, HeartbeatPayload, ReanchorPayload, State, Transaction, VOTE_FINALISE, VOTE_NOTARISE } from '../core/schema'
 import type { Header } from '../core/schema'
@@ -28,10 +28,10 @@ import type { NodeCore } from '../node/nodeCore'
 import type { CommitBatch, Stored, StoredCertificate } from '../node/ports'
 import { restoreTree } from '../node/disk/restore'
 import { ExecutionMemo } from './executionMemo'
-import { joiningOnce } from './joinedStates'
-import { PromiseBook } from './promiseBook'
-import { restOfRows, restsAt } from '../core/consensus/rest'
-import type { Rest } from '../core/consensus/rest'
+import { memoiseJoinState } from './joinedStates'
+import { SigningHistory } from './promiseBook'
+import { abstentionFromRows, abstainsAt } from '../core/consensus/rest'
+import type { AbstentionRange } from '../core/consensus/rest'
 import { StoredVoters } from './storedVoters'
 import { Violation } from './violation'
 
@@ -39,13 +39,13 @@ import { Violation } from './violation'
  * Number of reference states to retain. It exceeds the furthest that a validator set lookup or a
  * snapshot reaches back.
  */
-const KEPT_STATES = 2048
+const MAX_REFERENCE_STATES = 2048
 
 /**
  * S7 recomputes the root from the encoded state at this interval, and only compares bytes in
  * between. An interval of 1 costs a fifth of the run time, and 8 costs a fortieth.
  */
-const PLAIN_ROOT_EVERY = 8
+const ROOT_CHECK_INTERVAL_HEIGHTS = 8
 
 /**
  * Clock error that the R10 check tolerates. A clock that drifts by 10 % for a minute is six seconds
@@ -56,9 +56,9 @@ const CLOCK_ERROR_MS = 6500
  * Number of heights for which honest proposals are retained. The R1 check compares the proposals of
  * a height when that height is finalised.
  */
-const KEPT_PROPOSALS = 64
+const RETAINED_PROPOSAL_HEIGHTS = 64
 /** Number of finalised proofs of space that are remembered in order to detect reuse (F2). */
-const KEPT_CLAIMS = 4096
+const MAX_TRACKED_CLAIMS = 4096
 
 interface Proposed {
   header: Header
@@ -73,7 +73,7 @@ export interface CheckerOptions {
    * Returns true while the run is fault-free and uses the real families. R1 can only be checked
    * from outside under these conditions.
    */
-  calm?: () => boolean
+  isFaultFree?: () => boolean
   /**
    * Time within which an announced block, including its body, reaches every node. Defaults to 0.
    */
@@ -93,7 +93,7 @@ export interface StoreView {
   chunk(root: string): Uint8Array | null
 }
 
-interface Reference {
+interface ReferenceBlock {
   hash: string
   timestamp: number
   /** Null once the block is more than `MAX_REFERENCE_STATES` heights old. */
@@ -103,18 +103,18 @@ interface Reference {
 export class Checkers {
   readonly #rules: ChainRules
   /** The reference chain, indexed by height and executed independently from genesis. */
-  readonly #chain: Reference[]
+  readonly #chain: ReferenceBlock[]
   readonly #supply: bigint
   /**
    * The encoding of the newest reference state. S7 checks that the next block leaves it unchanged.
    */
-  #newest: Uint8Array
+  #newestStateBytes: Uint8Array
   /** For each node, the hash of the final block at which its proposer ranking was last checked. */
-  readonly #lineOf = new Array<string>()
+  readonly #rankingCheckedAt = new Array<string>()
   /** The final height that each node has stored. */
-  readonly #finalOf = new Map<number, number>()
-  readonly #rests = new Map<number, Rest | null>()
-  readonly #promises = new PromiseBook()
+  readonly #finalHeights = new Map<number, number>()
+  readonly #abstentions = new Map<number, AbstentionRange | null>()
+  readonly #signingRecords = new SigningHistory()
   /** Maps a hex public key to its node index. */
   readonly #nodes: ReadonlyMap<string, number>
   readonly #voters: StoredVoters
@@ -125,12 +125,12 @@ export class Checkers {
    * Block hashes, by height, that a node adopted through a snapshot before any honest node had
    * finalised them.
    */
-  readonly #foreseen = new Map<number, string>()
+  readonly #expectedHashes = new Map<number, string>()
 
   /** The recovery checkpoints in ascending order of height. */
   readonly #anchors: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
   /** Checkpoints that were dropped because the authority lost its storage. */
-  readonly #forgotten: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
+  readonly #forgottenAnchors: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
 
   /**
    * @param rules must have no execution cache, so that the checkers execute every block themselves
@@ -143,12 +143,12 @@ export class Checkers {
   ) {
     this.#rules = rules
     const keys = options.keys ?? rules.genesis.agents.map(({ publicKey }) => publicKey)
-    this.#nodes = new Map(keys.map((publicKey, node) => [hexOf(publicKey), node]))
+    this.#nodes = new Map(keys.map((publicKey, node) => [cachedHex(publicKey), node]))
     this.#voters = new StoredVoters(keys)
     const state = genesisState(rules.genesis, new StateIndex())
     this.#chain = [{ hash: toHex(rules.networkId), timestamp: state.timestamp, state }]
     this.#supply = supplyOf(state)
-    this.#newest = state.encode()
+    this.#newestStateBytes = state.encode()
   }
 
   /** The highest height that any honest node has finalised. */
@@ -172,14 +172,14 @@ export class Checkers {
   /**
    * Checks a batch that a node is about to write to its store, such as a final block or a snapshot.
    */
-  committed(node: number, batch: CommitBatch, store: StoreView): void {
+  checkCommit(node: number, batch: CommitBatch, store: StoreView): void {
     const { final } = batch
     // A forgotten checkpoint applies again if another node received it before the authority lost
     // its storage, unless votes have finalised the same block.
     const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
-    const [told] = this.#forgotten.filter(({ hash, height }) => hash === final?.hash && height > this.height)
-    if (told !== undefined && !isByVotes) this.anchored(told)
-    if (this.#isAnchoredSince(node, batch)) return
+    const [forgottenAnchor] = this.#forgottenAnchors.filter(({ hash, height }) => hash === final?.hash && height > this.height)
+    if (forgottenAnchor !== undefined && !isByVotes) this.recordAnchor(forgottenAnchor)
+    if (this.#isAnchorOnlyCommit(node, batch)) return
     if (batch.snapshot !== null) this.#checkSnapshot(node, batch.snapshot, store)
     if (final !== null) this.#checkFinal(node, final, batch, store)
     // With an inactivity leak (R12), each branch defines its own validator sets. A certificate can
@@ -196,29 +196,29 @@ export class Checkers {
    * Recognises the only case in which S2 lets a node rewrite its current final block: it has
    * received the authority's checkpoint for that block, and the batch contains nothing else.
    */
-  #isAnchoredSince(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
-    if (final?.anchor === undefined || final.height !== this.#finalOf.get(node) || final.hash !== this.hashAt(final.height)) return false
+  #isAnchorOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
+    if (final?.anchor === undefined || final.height !== this.#finalHeights.get(node) || final.hash !== this.hashAt(final.height)) return false
     const anchor = decode(Transaction, fromHex(final.anchor)!)
     const named = anchor.ok && isAuthority(this.#rules.genesis, anchor.value.sender) ? decode(ReanchorPayload, anchor.value.payload) : null
     return named?.ok === true && toHex(named.value.hash) === final.hash && blocks.length + certificates.length === 0 && snapshot === null
   }
 
   #checkFinal(node: number, final: NonNullable<CommitBatch['final']>, batch: CommitBatch, store: StoreView): void {
-    const before = this.#finalOf.get(node) ?? 0
+    const before = this.#finalHeights.get(node) ?? 0
     if (final.height <= before) throw new Violation('S2', `node ${node} moved its final block from ${before} back to ${final.height}`)
-    this.#finalOf.set(node, final.height)
+    this.#finalHeights.set(node, final.height)
     if (batch.snapshot !== null) return this.#checkAdopted(node, final)
     const path = pathTo(final.hash, Math.min(before, this.height), this.#chain, batch, store)
-    if (path === null && this.#goesOnAhead(node, final, batch, store)) return
+    if (path === null && this.#extendsEarlySnapshot(node, final, batch, store)) return
     if (path === null)
       throw new Violation(
         'S2',
         `node ${node}: its new final block ${final.height} does not lead to its final block at ${before}, or a block between them is not stored`
       )
-    for (const block of path) this.#finalBlock(node, block)
+    for (const block of path) this.#checkFinalBlock(node, block)
   }
 
-  #finalBlock(node: number, block: Block): void {
+  #checkFinalBlock(node: number, block: Block): void {
     const { height } = block.header
     const hash = toHex(blockHash(this.#rules.networkId, block.header))
     const known = this.#chain[height]
@@ -227,8 +227,8 @@ export class Checkers {
         throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node finalised ${known.hash.slice(0, 8)}`)
       return
     }
-    this.#expect(node, height, hash)
-    this.#foreseen.delete(height)
+    this.#checkExpectedHash(node, height, hash)
+    this.#expectedHashes.delete(height)
     const parent = this.#chain[height - 1]
     if (parent?.state == null) throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
     const result = executeBlock(this.#rules, parent.state, fromHex(parent.hash)!, block.header, block.transactions)
@@ -242,10 +242,10 @@ export class Checkers {
     this.#checkClaim(parent.state, block.header)
     this.#checkUndo(height, parent.state, result.value)
     this.#chain.push({ hash, timestamp: result.value.timestamp, state: result.value })
-    const old = this.#chain[height - KEPT_STATES]
+    const old = this.#chain[height - MAX_REFERENCE_STATES]
     if (old !== undefined) old.state = null
-    this.#promises.forgetBelow(height)
-    this.#noteCarried(block)
+    this.#signingRecords.forgetBelow(height)
+    this.#recordCarriedAnchors(block)
     this.onFinal(height, block.transactions)
   }
 
@@ -253,13 +253,13 @@ export class Checkers {
    * Records which checkpoints this block carries. From this block on, the chain state itself
    * contains the checkpoint's validator set.
    */
-  #noteCarried({ header, transactions }: Block): void {
+  #recordCarriedAnchors({ header, transactions }: Block): void {
     for (const { kind, payload } of transactions) {
       const named = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
       if (named?.ok !== true) continue
       // A carried checkpoint also supersedes earlier checkpoints that no block has carried.
-      const place = this.#anchors.findIndex(({ hash }) => hash === toHex(named.value.hash))
-      for (const anchor of this.#anchors.slice(0, place + 1)) anchor.carriedAt = Math.min(anchor.carriedAt, header.height)
+      const anchorIndex = this.#anchors.findIndex(({ hash }) => hash === toHex(named.value.hash))
+      for (const anchor of this.#anchors.slice(0, anchorIndex + 1)) anchor.carriedAt = Math.min(anchor.carriedAt, header.height)
     }
   }
 
@@ -293,10 +293,10 @@ export class Checkers {
    */
   #checkRank(parent: WorldState, header: Header, hash: string): void {
     const rivals = this.#proposed.get(header.height) ?? []
-    for (const height of this.#proposed.keys()) if (height < header.height - KEPT_PROPOSALS) this.#proposed.delete(height)
+    for (const height of this.#proposed.keys()) if (height < header.height - RETAINED_PROPOSAL_HEIGHTS) this.#proposed.delete(height)
     const family = this.#rules.familyOf(parent)
     const own = rivals.find(rival => toHex(blockHash(this.#rules.networkId, rival.header)) === hash)
-    if (this.options.calm?.() !== true || family.voting === 'arrival' || own === undefined) return
+    if (this.options.isFaultFree?.() !== true || family.voting === 'arrival' || own === undefined) return
     // A better block only counts if it could reach every node before voting on the final block
     // began. When two blocks are announced almost simultaneously, their order of arrival is random.
     const { slotMs } = parent.config
@@ -329,7 +329,7 @@ export class Checkers {
     const before = this.#claims.get(key)
     if (before !== undefined) throw new Violation('F2', `height ${height}: the proof of space was already used at height ${before}`)
     this.#claims.set(key, height)
-    if (this.#claims.size > KEPT_CLAIMS) this.#claims.delete(this.#claims.keys().next().value!)
+    if (this.#claims.size > MAX_TRACKED_CLAIMS) this.#claims.delete(this.#claims.keys().next().value!)
   }
 
   /**
@@ -339,10 +339,10 @@ export class Checkers {
    * shared tree. S4 has already verified that each root is correct.
    */
   #checkUndo(height: number, parent: WorldState, after: WorldState): void {
-    const before = this.#newest
+    const before = this.#newestStateBytes
     if (!equalBytes(parent.encode(), before)) throw new Violation('S7', `height ${height}: executing the block modified the parent state`)
-    this.#newest = after.encode()
-    if (height % PLAIN_ROOT_EVERY !== 1) return
+    this.#newestStateBytes = after.encode()
+    if (height % ROOT_CHECK_INTERVAL_HEIGHTS !== 1) return
     const plain = decode(State, before)
     if (!plain.ok || !equalBytes(State.hashTreeRoot(plain.value), parent.root))
       throw new Violation('S7', `height ${height}: the root of the parent state does not match its encoding`)
@@ -354,7 +354,7 @@ export class Checkers {
    */
   #checkAdopted(node: number, final: { height: number; hash: string }): void {
     const known = this.#chain[final.height]
-    if (known === undefined) return this.#foresee(node, final)
+    if (known === undefined) return this.#checkEarlySnapshot(node, final)
     if (known.hash !== final.hash)
       throw new Violation(
         'S1',
@@ -367,14 +367,14 @@ export class Checkers {
    * legitimate if a Byzantine node was the first to assemble the certificate. In that case enough
    * votes must exist, and the other nodes must later finalise the same block.
    */
-  #foresee(node: number, { height, hash }: { height: number; hash: string }): void {
+  #checkEarlySnapshot(node: number, { height, hash }: { height: number; hash: string }): void {
     const { isHonest } = this.options
-    const liars = isHonest === undefined ? 0 : [...this.#nodes.values()].filter(index => !isHonest(index)).length
-    const seats = this.setAt(height)?.weights.size ?? this.#rules.genesis.agents.length
-    if (3 * (this.#promises.mostFinalisers(height) + liars) <= 2 * seats)
+    const byzantineCount = isHonest === undefined ? 0 : [...this.#nodes.values()].filter(index => !isHonest(index)).length
+    const validatorCount = this.setAt(height)?.weights.size ?? this.#rules.genesis.agents.length
+    if (3 * (this.#signingRecords.maxFinalisers(height) + byzantineCount) <= 2 * validatorCount)
       throw new Violation('S3', `node ${node} adopted a snapshot at height ${height}, which has too few votes to be final`)
-    this.#expect(node, height, hash)
-    this.#foreseen.set(height, hash)
+    this.#checkExpectedHash(node, height, hash)
+    this.#expectedHashes.set(height, hash)
   }
 
   /**
@@ -382,28 +382,28 @@ export class Checkers {
    * their ancestors, so only their hashes are recorded for a later check.
    * @returns false if the blocks do not descend from such a snapshot
    */
-  #goesOnAhead(node: number, final: { hash: string }, batch: CommitBatch, store: StoreView): boolean {
+  #extendsEarlySnapshot(node: number, final: { hash: string }, batch: CommitBatch, store: StoreView): boolean {
     const above = new Map<number, string>()
     for (let next = final.hash; ;) {
       const block = blockOf(next, batch, store)
       if (block === null) return false
       const { height, parent } = block.header
-      if (this.#foreseen.get(height) === next) break
+      if (this.#expectedHashes.get(height) === next) break
       above.set(height, next)
       next = toHex(parent)
     }
     for (const [height, hash] of above) {
-      this.#expect(node, height, hash)
-      this.#foreseen.set(height, hash)
+      this.#checkExpectedHash(node, height, hash)
+      this.#expectedHashes.set(height, hash)
     }
     return true
   }
 
   /** Checks S1 against the hashes that were recorded for early snapshots. */
-  #expect(node: number, height: number, hash: string): void {
-    const foreseen = this.#foreseen.get(height)
-    if (foreseen !== undefined && foreseen !== hash)
-      throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node adopted a snapshot of ${foreseen.slice(0, 8)}`)
+  #checkExpectedHash(node: number, height: number, hash: string): void {
+    const expectedHash = this.#expectedHashes.get(height)
+    if (expectedHash !== undefined && expectedHash !== hash)
+      throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node adopted a snapshot of ${expectedHash.slice(0, 8)}`)
   }
 
   /**
@@ -426,7 +426,7 @@ export class Checkers {
    * only once.
    */
   readonly #replays = new ExecutionMemo(false)
-  readonly #join = joiningOnce()
+  readonly #join = memoiseJoinState()
   readonly #bytesOf = memo((state: WorldState) => state.encode())
 
   /**
@@ -488,7 +488,7 @@ export class Checkers {
     const areDistinct = voters.every((voter, i) => i === 0 || voters[i - 1]! < voter) || new Set(voters).size === voters.length
     for (const voter of voters) {
       const index = this.#nodes.get(voter)
-      if (index !== undefined && this.options.isHonest?.(index) === true && !this.#promises.hasVoted(index, kind, height, hash))
+      if (index !== undefined && this.options.isHonest?.(index) === true && !this.#signingRecords.hasVoted(index, kind, height, hash))
         throw new Violation('S3', `node ${node}: the certificate at height ${height} contains a vote that node ${index} never cast`)
     }
     const weightIn = ({ weights }: ValidatorSet): number => voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
@@ -505,7 +505,7 @@ export class Checkers {
    * Records a recovery checkpoint, by which the authority finalises a block and names the validator
    * set that follows it.
    */
-  anchored(anchor: { height: number; hash: string; set: ValidatorSet }): void {
+  recordAnchor(anchor: { height: number; hash: string; set: ValidatorSet }): void {
     // An authority that has lost its storage receives its own checkpoints again from its peers.
     if (this.#anchors.some(({ hash }) => hash === anchor.hash)) return
     this.#anchors.push({ ...anchor, carriedAt: Infinity })
@@ -515,54 +515,54 @@ export class Checkers {
    * Checks S5 when an honest node stores a signing record. The record must be consistent with
    * everything that the node has ever signed, including before a crash.
    */
-  promised(node: number, row: VoteRow): void {
+  checkSigningRecord(node: number, row: VoteRow): void {
     const { height, hash } = row
-    if (row.kind === 'propose') return this.#promises.proposed(node, height, row.parent, hash)
-    if (row.kind === 'rest') return void this.#rests.set(node, restOfRows([row]).rest)
-    const rest = this.#rests.get(node) ?? null
+    if (row.kind === 'propose') return this.#signingRecords.proposed(node, height, row.parent, hash)
+    if (row.kind === 'rest') return void this.#abstentions.set(node, abstentionFromRows([row]).abstention)
+    const abstention = this.#abstentions.get(node) ?? null
     // R13 allows a notarisation at the height where the abstention starts, because that vote may
     // already have been in flight.
-    if (restsAt(rest, height, this.#rules.genesis) && (row.kind === 'finalise' || height > rest!.from))
-      throw new Violation('S5', `node ${node} voted at height ${height} although it abstains from height ${rest!.from}`)
-    this.#promises.voted(node, row.kind, height, hash)
+    if (abstainsAt(abstention, height, this.#rules.genesis) && (row.kind === 'finalise' || height > abstention!.from))
+      throw new Violation('S5', `node ${node} voted at height ${height} although it abstains from height ${abstention!.from}`)
+    this.#signingRecords.recordVote(node, row.kind, height, hash)
   }
 
   /**
    * Checks S5 and R6 when an honest node publishes a message. The node must have stored a signing
    * record for each vote or proposal that it signed.
    */
-  said(node: number, publicKey: Uint8Array, message: MessageOf<GossipName>): void {
+  checkPublished(node: number, publicKey: Uint8Array, message: MessageOf<GossipName>): void {
     if (message.kind === 'vote' && equalBytes(message.value.voter, publicKey)) {
       const { kind, height, hash } = message.value
-      if (!this.#promises.hasVoted(node, kind === VOTE_FINALISE ? 'finalise' : 'notarise', height, toHex(hash))) this.#tooSoon(node, height)
+      if (!this.#signingRecords.hasVoted(node, kind === VOTE_FINALISE ? 'finalise' : 'notarise', height, toHex(hash))) this.#failUnstoredSignature(node, height)
     }
     if (message.kind === 'announce' && equalBytes(message.value.header.proposer, publicKey)) {
       const { header } = message.value
-      if (!this.#promises.hasProposed(node, header.height, toHex(header.parent), toHex(blockHash(this.#rules.networkId, header))))
-        this.#tooSoon(node, header.height)
+      if (!this.#signingRecords.hasProposed(node, header.height, toHex(header.parent), toHex(blockHash(this.#rules.networkId, header))))
+        this.#failUnstoredSignature(node, header.height)
       const { now } = this.options
       if (now !== undefined) this.#proposed.set(header.height, [...(this.#proposed.get(header.height) ?? []), { header, at: now() }])
     }
   }
 
-  #tooSoon(node: number, height: number): never {
+  #failUnstoredSignature(node: number, height: number): never {
     throw new Violation('S5', `node ${node} published a signature for height ${height} before its signing record was on disk`)
   }
 
   /** Returns true if `checkRanking` has already run for this node's current final block. */
-  isRanked(node: number, { tree }: Pick<NodeCore, 'tree'>): boolean {
-    return this.#lineOf[node] === tree.final.hash
+  isRankingChecked(node: number, { tree }: Pick<NodeCore, 'tree'>): boolean {
+    return this.#rankingCheckedAt[node] === tree.final.hash
   }
 
   /**
    * Checks F3: the proposer ranking that a node derives from its final block must match the
    * reference ranking, regardless of the order in which its messages arrived.
    */
-  ranked(node: number, { rules, tree }: Pick<NodeCore, 'rules' | 'tree'>): void {
+  checkRanking(node: number, { rules, tree }: Pick<NodeCore, 'rules' | 'tree'>): void {
     const { height, hash, state } = tree.final
     const reference = this.#chain[height]
     if (state === null || reference?.state == null || reference.hash !== hash) return
-    this.#lineOf[node] = hash
+    this.#rankingCheckedAt[node] = hash
     const own = rules.familyOf(state).ranking(state)
     const expected = this.#rules.familyOf(reference.state).ranking(reference.state)
     if (own.length !== expected.length || own.some(({ publicKey }, rank) => !equalBytes(publicKey, expected[rank]!.publicKey)))
@@ -570,24 +570,24 @@ export class Checkers {
   }
 
   /** Checks S10: each of the node's queues and caches must stay within its limit. */
-  bounded(node: number, core: NodeCore): void {
-    if (core.mempool.size > MAX_MEMPOOL_TRANSACTIONS) this.#over(node, 'mempool', core.mempool.size, MAX_MEMPOOL_TRANSACTIONS)
-    if (core.mempool.size > MAX_MEMPOOL_PER_SENDER && core.mempool.largestShare > MAX_MEMPOOL_PER_SENDER)
-      this.#over(node, 'mempool of one sender', core.mempool.largestShare, MAX_MEMPOOL_PER_SENDER)
-    if (core.orphanCount > MAX_ORPHANS) this.#over(node, 'orphans', core.orphanCount, MAX_ORPHANS)
-    if (core.requestCount > MAX_REQUESTS) this.#over(node, 'requests', core.requestCount, MAX_REQUESTS)
-    if (core.peers.size > MAX_KNOWN_PEERS) this.#over(node, 'peers', core.peers.size, MAX_KNOWN_PEERS)
-    if (core.tree.states.size > HOT_STATES) this.#over(node, 'hot states', core.tree.states.size, HOT_STATES)
-    const room = (HEIGHT_WINDOW + KEPT_FINAL_BLOCKS) * 2 * Math.max(4, this.#nodes.size)
-    if (core.tree.size > room) this.#over(node, 'block tree', core.tree.size, room)
+  checkLimits(node: number, core: NodeCore): void {
+    if (core.mempool.size > MAX_MEMPOOL_TRANSACTIONS) this.#failLimit(node, 'mempool', core.mempool.size, MAX_MEMPOOL_TRANSACTIONS)
+    if (core.mempool.size > MAX_MEMPOOL_PER_SENDER && core.mempool.maxSenderCount > MAX_MEMPOOL_PER_SENDER)
+      this.#failLimit(node, 'mempool of one sender', core.mempool.maxSenderCount, MAX_MEMPOOL_PER_SENDER)
+    if (core.orphanCount > MAX_ORPHANS) this.#failLimit(node, 'orphans', core.orphanCount, MAX_ORPHANS)
+    if (core.requestCount > MAX_REQUESTS) this.#failLimit(node, 'requests', core.requestCount, MAX_REQUESTS)
+    if (core.peers.size > MAX_KNOWN_PEERS) this.#failLimit(node, 'peers', core.peers.size, MAX_KNOWN_PEERS)
+    if (core.tree.states.size > HOT_STATES) this.#failLimit(node, 'hot states', core.tree.states.size, HOT_STATES)
+    const maxTreeSize = (HEIGHT_WINDOW + RETAINED_FINAL_BLOCKS) * 2 * Math.max(4, this.#nodes.size)
+    if (core.tree.size > maxTreeSize) this.#failLimit(node, 'block tree', core.tree.size, maxTreeSize)
     // Votes and opinions are retained for the same number of final heights as blocks.
-    const gone = core.tree.final.height - KEPT_FINAL_BLOCKS - 1
-    if (core.rounds.peek(gone) !== undefined) this.#over(node, 'votes on final heights', KEPT_FINAL_BLOCKS + 1, KEPT_FINAL_BLOCKS)
-    if (core.opinions.of(gone, this.#chain[gone]?.hash ?? '').length > 0)
-      this.#over(node, 'opinions on final heights', KEPT_FINAL_BLOCKS + 1, KEPT_FINAL_BLOCKS)
+    const prunedHeight = core.tree.final.height - RETAINED_FINAL_BLOCKS - 1
+    if (core.rounds.peek(prunedHeight) !== undefined) this.#failLimit(node, 'votes on final heights', RETAINED_FINAL_BLOCKS + 1, RETAINED_FINAL_BLOCKS)
+    if (core.opinions.forBlock(prunedHeight, this.#chain[prunedHeight]?.hash ?? '').length > 0)
+      this.#failLimit(node, 'opinions on final heights', RETAINED_FINAL_BLOCKS + 1, RETAINED_FINAL_BLOCKS)
   }
 
-  #over(node: number, what: string, size: number, limit: number): never {
+  #failLimit(node: number, what: string, size: number, limit: number): never {
     throw new Violation('S10', `node ${node}: the size of ${what} is ${size}, above the limit of ${limit}`)
   }
 
@@ -596,28 +596,28 @@ export class Checkers {
    * authority, blocks that only it had finalised are removed from the reference chain. No other
    * node can know them, so the authority may finalise different blocks at those heights.
    */
-  lost(node: number): void {
+  recordStorageLoss(node: number): void {
     const { genesis } = this.#rules
     const key = [...this.#nodes].find(([, index]) => index === node)?.[0]
     if (key !== toHex(genesis.authority) || genesis.schemaVersion < LEAVING_RULES) return
-    const known = Math.max(0, ...[...this.#finalOf].map(([index, height]) => (index === node ? 0 : height)))
+    const known = Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? 0 : height)))
     if (known >= this.height) return
     this.#chain.length = known + 1
-    this.#newest = this.#chain[known]!.state!.encode()
+    this.#newestStateBytes = this.#chain[known]!.state!.encode()
     for (const [key, height] of this.#claims) if (height > known) this.#claims.delete(key)
-    while ((this.#anchors.at(-1)?.height ?? 0) > known) this.#forgotten.push(this.#anchors.pop()!)
+    while ((this.#anchors.at(-1)?.height ?? 0) > known) this.#forgottenAnchors.push(this.#anchors.pop()!)
   }
 
   /**
    * Records that a node has restarted from its stored data. It may have lost final blocks, and must
    * then finalise the same blocks again.
    */
-  restarted(node: number, finalHeight: number, promises: readonly VoteRow[] = []): void {
+  recordRestart(node: number, finalHeight: number, voteRecords: readonly VoteRow[] = []): void {
     // A checkpoint is published only after it is stored, so a checkpoint that was lost in the crash
     // never reached another node.
-    if (this.#anchors.some(({ height }) => height > finalHeight)) this.lost(node)
-    this.#finalOf.set(node, finalHeight)
-    this.#rests.set(node, restOfRows(promises).rest)
+    if (this.#anchors.some(({ height }) => height > finalHeight)) this.recordStorageLoss(node)
+    this.#finalHeights.set(node, finalHeight)
+    this.#abstentions.set(node, abstentionFromRows(voteRecords).abstention)
   }
 }
 
@@ -625,7 +625,7 @@ export class Checkers {
  * Returns the blocks that lead from the reference block at height `from` (exclusive) to the block
  * `hash`. Returns null if a block is missing or the path does not reach that reference block.
  */
-function pathTo(hash: string, from: number, chain: readonly Reference[], batch: CommitBatch, store: StoreView): Block[] | null {
+function pathTo(hash: string, from: number, chain: readonly ReferenceBlock[], batch: CommitBatch, store: StoreView): Block[] | null {
   const path: Block[] = []
   for (let next = hash; next !== chain[from]?.hash;) {
     const block = blockOf(next, batch, store)

@@ -16,21 +16,21 @@ export class CheckpointWatch {
   /**
    * Records that the authority has started to write a final block. The write completes at `doneAt`.
    */
-  written(height: number, now: number, doneAt: number): void {
-    this.#settle(now)
+  recordWrite(height: number, now: number, doneAt: number): void {
+    this.#completeWrites(now)
     this.#pending.push({ height, doneAt })
   }
 
   /** @throws Violation (S5) if the transaction is a checkpoint whose block is not stored yet */
-  published({ kind, payload }: Transaction, now: number): void {
+  checkPublished({ kind, payload }: Transaction, now: number): void {
     const checkpoint = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
     if (checkpoint?.ok !== true) return
-    this.#settle(now)
+    this.#completeWrites(now)
     const { height } = checkpoint.value
     if (height > this.#storedHeight) throw new Violation('S5', `the authority published its checkpoint at ${height} before it was stored`)
   }
 
-  #settle(now: number): void {
+  #completeWrites(now: number): void {
     for (const { height, doneAt } of this.#pending) if (doneAt <= now) this.#storedHeight = Math.max(this.#storedHeight, height)
     this.#pending = this.#pending.filter(({ doneAt }) => doneAt > now)
   }

@@ -11,36 +11,36 @@ import { ECVRF } from '../core/crypto/vrfScheme'
 import { FAMILIES, familyModule } from '../core/families/registry'
 import { MEMBERSHIP_SPACE } from '../core/consensus/validatorSet'
 import { RULES_VERSION, STATE_VERSION } from '../core/state/version'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
-import { linesInFile } from '../platform/headless/fileLines'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
+import { readLines } from '../platform/headless/fileLines'
 import { openSandbox } from '../platform/sandbox/quickjs'
-import { AS_WRITTEN } from './asWritten/index'
-import { comparisonOf, stagesOf } from './asWritten/report'
+import { FLAWED_RULES } from './asWritten/index'
+import { compareOutcomes, supportedFamilies } from './asWritten/report'
 import type { LogLine } from './eventLog'
-import { explore, linesOf } from './explore'
+import { explore, formatExploreReport } from './explore'
 import { twoHeights } from './exploreCases'
 import { describeFault, planFaults } from './faultPlan'
-import { attackRun, stageOf } from './liars/attacks'
-import { liveThrough } from './liveThrough'
+import { attackRun, defaultFamilyFor } from './liars/attacks'
+import { runRoom } from './liveThrough'
 import type { RoomReport } from './liveThrough'
-import { linesOfLink } from './lab/linkRun'
+import { describeLinkedRun } from './lab/linkRun'
 import { LogComparison } from './logComparison'
 import { MODEL_VRF } from './modelVrf'
 import { MUTANTS } from './mutants'
 import { RECOVERY_MUTANTS } from './recoveryMutants'
 import { roomMixRun } from './roomMix'
-import { lineOfRoom, linesOfRooms } from './roomReport'
+import { formatRoomReport, formatRoomSummary } from './roomReport'
 import { encodeRun } from './runFile'
 import type { Run } from './runFile'
-import { BREAKS, LEAKS, LIAR_KINDS, STANDARD } from './scenario'
-import type { LiarKind, Scenario } from './scenario'
-import { plannedOut, shrink } from './shrink'
-import type { Failed } from './shrink'
-import { linesOfSociety, runSociety, societyFaults } from './societyRun'
+import { BREAKS, LEAKS, ADVERSARY_KINDS, STANDARD } from './scenario'
+import type { AdversaryKind, Scenario } from './scenario'
+import { withoutFaultRates, shrink } from './shrink'
+import type { RunFailure } from './shrink'
+import { formatSocietyReport, runSociety, findSocietyProblems } from './societyRun'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimObserver } from './simulation'
 import { Violation } from './violation'
-import { visitedRoom } from './visitors/visitedRoom'
+import { createVisitorRun } from './visitors/visitedRoom'
 import { HABIT_NAMES, habitLines } from './visitors/visits'
 
 /**
@@ -51,7 +51,7 @@ const SHRINK_SECONDS = 300
 /** The folder in which shrunk runs are saved. */
 const RUNS_FOLDER = '.cache/sim'
 /** A `--society` run prints its progress at this interval, because it can take a long time. */
-const PROGRESS_HEIGHTS = 200
+const PROGRESS_INTERVAL_HEIGHTS = 200
 
 const { values } = parseArgs({
   options: {
@@ -91,18 +91,18 @@ const { values } = parseArgs({
   }
 })
 
-function integer(name: 'agents' | 'heights' | 'nodes' | 'byzantine' | 'seeds' | 'seed-start' | 'minutes' | 'interval', least: number): number {
+function integerOption(name: 'agents' | 'heights' | 'nodes' | 'byzantine' | 'seeds' | 'seed-start' | 'minutes' | 'interval', min: number): number {
   const value = Number(values[name] ?? 1)
-  if (!Number.isInteger(value) || value < least) stop(`--${name} must be a whole number of at least ${least}, got "${values[name]}".`)
+  if (!Number.isInteger(value) || value < min) exitWithError(`--${name} must be a whole number of at least ${min}, got "${values[name]}".`)
   return value
 }
 
-function stop(sentence: string): never {
-  console.error(sentence)
+function exitWithError(errorMessage: string): never {
+  console.error(errorMessage)
   process.exit(2)
 }
 
-function usage(): never {
+function printUsage(): never {
   console.log(
     [
       'npm run sim -- [--family NAME,NAME] [--mode NAME] [--nodes 4] [--byzantine 1] [--seeds 20] [--seed-start 1] [--minutes 10] [--interval 2] [--mutant NAME] [--liars KIND,KIND] [--max-seconds N]',
@@ -130,23 +130,23 @@ function usage(): never {
       '  --verbose       print one line per seed, plus the faults and node states of each failing seed',
       `families: ${FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')}`,
       `mutants: ${[...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name).join(', ')}`,
-      `liars: ${LIAR_KINDS.join(', ')}`,
+      `liars: ${ADVERSARY_KINDS.join(', ')}`,
       'flawed rules (families; stored seed):',
-      ...AS_WRITTEN.map(entry => `  ${entry.id} (${stagesOf(entry).join(', ')}; ${entry.storedSeed})`)
+      ...FLAWED_RULES.map(entry => `  ${entry.id} (${supportedFamilies(entry).join(', ')}; ${entry.storedSeed})`)
     ].join('\n')
   )
   process.exit(0)
 }
 
-if (values.help) usage()
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, trustOwn: values['trust-own'], vrf: values['real-vrf'] ? ECVRF : MODEL_VRF }
+if (values.help) printUsage()
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: values['trust-own'], vrf: values['real-vrf'] ? ECVRF : MODEL_VRF }
 const started = process.hrtime.bigint()
 const elapsedMs = (): number => Number(process.hrtime.bigint() - started) / 1e6
 
 interface Attempt {
   simulation: Simulation
   /** The violations that ended the run or occurred during it. Empty if every invariant held. */
-  failures: readonly Failed[]
+  failures: readonly RunFailure[]
 }
 
 function attempt({ scenario, plan }: Run, observer: SimObserver = {}): Attempt {
@@ -160,7 +160,7 @@ function attempt({ scenario, plan }: Run, observer: SimObserver = {}): Attempt {
   }
 }
 
-function say({ scenario, plan }: Run, { simulation, failures }: Attempt): void {
+function printResult({ scenario, plan }: Run, { simulation, failures }: Attempt): void {
   const { finalHeight, messages, logHash } = simulation.result()
   for (const { message } of failures) console.log(`seed ${scenario.seed}: ${message}`)
   if (!values.verbose) return
@@ -180,15 +180,15 @@ function exportLog(run: Run, path: string): Attempt {
   mkdirSync(dirname(path), { recursive: true })
   const file = openSync(path, 'w')
   writeSync(file, `${encodeRun(run)}\n`)
-  let waiting: string[] = []
+  let buffered: string[] = []
   const flush = (): void => {
-    if (waiting.length > 0) writeSync(file, `${waiting.join('\n')}\n`)
-    waiting = []
+    if (buffered.length > 0) writeSync(file, `${buffered.join('\n')}\n`)
+    buffered = []
   }
   const result = attempt(run, {
     log(line: LogLine) {
-      waiting.push(JSON.stringify(line))
-      if (waiting.length >= 1000) flush()
+      buffered.push(JSON.stringify(line))
+      if (buffered.length >= 1000) flush()
     }
   })
   flush()
@@ -206,12 +206,12 @@ function replay(path: string): number {
     try {
       return work()
     } catch (error) {
-      return stop(`${path}: ${error instanceof Error ? error.message : String(error)}`)
+      return exitWithError(`${path}: ${error instanceof Error ? error.message : String(error)}`)
     }
   }
-  const log = read(() => new LogComparison(linesInFile(path)))
+  const log = read(() => new LogComparison(readLines(path)))
   const result = attempt(log.run, { log: line => read(() => log.compare(line)) })
-  say(log.run, result)
+  printResult(log.run, result)
   const { lines, isAccepted } = read(() => log.finish())
   for (const line of lines) console.log(line)
   const [failed] = result.failures
@@ -221,14 +221,14 @@ function replay(path: string): number {
 
 function shrinkTo(run: Run, path: string): void {
   const until = elapsedMs() + SHRINK_SECONDS * 1000
-  const small = shrink(
+  const shrunk = shrink(
     run,
     candidate => attempt(candidate).failures[0] ?? null,
     () => elapsedMs() < until
   )
   mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(path, `${encodeRun(plannedOut(small))}\n`)
-  const { scenario, plan, failed, runs } = small
+  writeFileSync(path, `${encodeRun(withoutFaultRates(shrunk))}\n`)
+  const { scenario, plan, failed, runs } = shrunk
   console.log(`  after ${runs} runs: ${scenario.nodes} nodes, ${(scenario.virtualMs / 1000).toFixed(1)} s, ${plan.length} events, ${failed.message}`)
   for (const fault of plan) console.log(`    ${describeFault(fault)}`)
   console.log(`  replay: npm run sim -- --replay ${path} --verbose`)
@@ -239,31 +239,31 @@ function shrinkTo(run: Run, path: string): void {
  * @returns exit code 0 if only the flawed rule fails
  */
 function compareRules(id: string): number {
-  const entry = AS_WRITTEN.find(each => each.id === id) ?? stop(`Unknown flawed rule "${id}". Choose one of: ${AS_WRITTEN.map(each => each.id).join(', ')}.`)
-  const stages = stagesOf(entry)
+  const entry = FLAWED_RULES.find(each => each.id === id) ?? exitWithError(`Unknown flawed rule "${id}". Choose one of: ${FLAWED_RULES.map(each => each.id).join(', ')}.`)
+  const stages = supportedFamilies(entry)
   if (values.family !== undefined && !stages.includes(values.family))
-    stop(`The rule "${id}" does not apply to the family ${values.family}. Choose one of: ${stages.join(', ')}.`)
+    exitWithError(`The rule "${id}" does not apply to the family ${values.family}. Choose one of: ${stages.join(', ')}.`)
   // A rule that belongs to one family is tested on a minimal family that contains only that rule.
   const stored = values.family === undefined ? undefined : entry.shipped[values.family]
   const stage = { ...platform, ...(stored === undefined ? {} : { family: values.family }) }
-  const seed = values['seed-start'] === undefined ? (stored ?? entry.storedSeed) : integer('seed-start', 0)
+  const seed = values['seed-start'] === undefined ? (stored ?? entry.storedSeed) : integerOption('seed-start', 0)
   const written = entry.run(false, seed, stage)
   const sound = entry.run(true, seed, stage)
-  console.log(`flawed:     ${entry.seedRule}`)
+  console.log(`flawed:     ${entry.flawedRule}`)
   console.log(`sound:      ${entry.soundRule}`)
   console.log(`seed ${seed} on ${stored === undefined ? 'the lab’s minimal family' : values.family}`)
-  for (const figure of comparisonOf(entry, written, sound)) {
-    console.log(`  ${figure.label}`)
-    console.log(`    expected ${figure.expected === '' ? '—' : figure.expected}, measured ${figure.written}, with the sound rule ${figure.sound}`)
+  for (const metric of compareOutcomes(entry, written, sound)) {
+    console.log(`  ${metric.label}`)
+    console.log(`    expected ${metric.expected === '' ? '—' : metric.expected}, measured ${metric.written}, with the sound rule ${metric.sound}`)
   }
   console.log(`the flawed rule ${written.failed ? 'fails' : 'passes'}, and the sound rule ${sound.failed ? 'fails' : 'passes'}`)
   if (written.violation !== null) console.log(`first violation: ${written.violation}`)
   return written.failed && !sound.failed ? 0 : 1
 }
 
-function exploreCase(deviations: number): number {
-  const report = explore(twoHeights(Number.isInteger(deviations) && deviations >= 0 ? deviations : stop(`--explore must be a whole number, got "${values.explore}".`)))
-  for (const line of linesOf(report, elapsedMs() / 1000)) console.log(line)
+function runModelChecker(deviations: number): number {
+  const report = explore(twoHeights(Number.isInteger(deviations) && deviations >= 0 ? deviations : exitWithError(`--explore must be a whole number, got "${values.explore}".`)))
+  for (const line of formatExploreReport(report, elapsedMs() / 1000)) console.log(line)
   return report.violation === null ? 0 : 1
 }
 
@@ -271,48 +271,48 @@ function exploreCase(deviations: number): number {
  * Runs the `--society` workload.
  * @returns exit code 0 if the chain stayed healthy
  */
-function live(): number {
-  const seed = values['seed-start'] === undefined ? 1 : integer('seed-start', 0)
-  const options = { seed, agents: integer('agents', 2), heights: integer('heights', 1) }
-  let told = 0
+function runSocietyCommand(): number {
+  const seed = values['seed-start'] === undefined ? 1 : integerOption('seed-start', 0)
+  const options = { seed, agents: integerOption('agents', 2), heights: integerOption('heights', 1) }
+  let reportedHeight = 0
   const report = runSociety(options, platform, height => {
-    if (values.json || height < told + PROGRESS_HEIGHTS) return
-    told = height - (height % PROGRESS_HEIGHTS)
+    if (values.json || height < reportedHeight + PROGRESS_INTERVAL_HEIGHTS) return
+    reportedHeight = height - (height % PROGRESS_INTERVAL_HEIGHTS)
     console.log(`  ${height} heights, ${Math.round(elapsedMs() / 1000)} s`)
   })
-  const sound = societyFaults(report, options.heights)
-  console.log(values.json ? JSON.stringify({ ...options, ...report }) : linesOfSociety(report, elapsedMs() / 1000).join('\n'))
-  for (const fault of sound) console.log(fault)
-  return sound.length === 0 ? 0 : 1
+  const problems = findSocietyProblems(report, options.heights)
+  console.log(values.json ? JSON.stringify({ ...options, ...report }) : formatSocietyReport(report, elapsedMs() / 1000).join('\n'))
+  for (const fault of problems) console.log(fault)
+  return problems.length === 0 ? 0 : 1
 }
 
-if (values.society) process.exit(live())
+if (values.society) process.exit(runSocietyCommand())
 if (values.replay !== undefined) process.exit(replay(values.replay))
 if (values['as-written'] !== undefined) process.exit(compareRules(values['as-written']))
-if (values.explore !== undefined) process.exit(exploreCase(Number(values.explore)))
+if (values.explore !== undefined) process.exit(runModelChecker(Number(values.explore)))
 if (values.lab !== undefined) {
   // Use the real VRF, as the web page does, so that the history is the same.
-  const lines = await linesOfLink(values.lab, { ...platform, vrf: ECVRF }, openSandbox)
-  if (typeof lines === 'string') stop(lines)
+  const lines = await describeLinkedRun(values.lab, { ...platform, vrf: ECVRF }, openSandbox)
+  if (typeof lines === 'string') exitWithError(lines)
   for (const line of lines) console.log(line)
   process.exit(0)
 }
 
 // -------------------------------------------------------------------------------------------- runs
 
-function lieNamed(name: string): LiarKind {
-  return LIAR_KINDS.find(known => known === name) ?? stop(`Unknown Byzantine behaviour "${name}". Choose one of: ${LIAR_KINDS.join(', ')}.`)
+function parseBehaviour(name: string): AdversaryKind {
+  return ADVERSARY_KINDS.find(known => known === name) ?? exitWithError(`Unknown Byzantine behaviour "${name}". Choose one of: ${ADVERSARY_KINDS.join(', ')}.`)
 }
 
-const lie = values.attack === undefined ? null : lieNamed(values.attack)
+const attackBehaviour = values.attack === undefined ? null : parseBehaviour(values.attack)
 /** All families run sequentially in one process, because the first seed in a process is slow. */
-const families = (values.family ?? (lie === null ? 'midnight' : stageOf(lie))).split(',').map(name => {
-  const family = familyModule(name) ?? stop(`Unknown family "${name}". Choose one of: ${FAMILIES.map(each => each.name).join(', ')}.`)
+const families = (values.family ?? (attackBehaviour === null ? 'midnight' : defaultFamilyFor(attackBehaviour))).split(',').map(name => {
+  const family = familyModule(name) ?? exitWithError(`Unknown family "${name}". Choose one of: ${FAMILIES.map(each => each.name).join(', ')}.`)
   const mode = values.mode === undefined ? 0 : family.modes.indexOf(values.mode)
-  if (mode < 0) stop(`The family ${family.name} has no mode "${values.mode}". Choose one of: ${family.modes.join(', ')}.`)
+  if (mode < 0) exitWithError(`The family ${family.name} has no mode "${values.mode}". Choose one of: ${family.modes.join(', ')}.`)
   return { name: family.name, mode }
 })
-const nodes = values.nodes === undefined ? 4 : integer('nodes', 1)
+const nodes = values.nodes === undefined ? 4 : integerOption('nodes', 1)
 /**
  * The patterns in which visitors join and leave, or null if all nodes are present from the start.
  */
@@ -321,39 +321,39 @@ const habits =
     ? null
     : values.visitors
         .split(',')
-        .map(name => HABIT_NAMES.find(known => known === name) ?? stop(`Unknown visitor habit "${name}". Choose one of: ${HABIT_NAMES.join(', ')}.`))
-const byzantine = values.byzantine === undefined ? (habits === null ? 1 : 0) : integer('byzantine', 0)
-if (habits === null && byzantine >= nodes) stop('--byzantine must be smaller than --nodes.')
-const seeds = integer('seeds', 1)
-const first = integer('seed-start', 0)
-const minutes = integer('minutes', 2)
-const interval = values.interval === undefined ? null : integer('interval', 1)
+        .map(name => HABIT_NAMES.find(known => known === name) ?? exitWithError(`Unknown visitor habit "${name}". Choose one of: ${HABIT_NAMES.join(', ')}.`))
+const byzantine = values.byzantine === undefined ? (habits === null ? 1 : 0) : integerOption('byzantine', 0)
+if (habits === null && byzantine >= nodes) exitWithError('--byzantine must be smaller than --nodes.')
+const seeds = integerOption('seeds', 1)
+const first = integerOption('seed-start', 0)
+const minutes = integerOption('minutes', 2)
+const interval = values.interval === undefined ? null : integerOption('interval', 1)
 const rules = values.rules === undefined ? RULES_VERSION : Number(values.rules)
-if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION) stop(`--rules must be a whole number from ${STATE_VERSION} to ${RULES_VERSION}, got "${values.rules}".`)
+if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION) exitWithError(`--rules must be a whole number from ${STATE_VERSION} to ${RULES_VERSION}, got "${values.rules}".`)
 const mutant =
   values.mutant === undefined
     ? null
-    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? stop(`Unknown mutant "${values.mutant}". Use --help to list the mutants.`))
-const liars = values.liars === undefined ? STANDARD.liars : values.liars.split(',').map(lieNamed)
+    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? exitWithError(`Unknown mutant "${values.mutant}". Use --help to list the mutants.`))
+const behaviours = values.liars === undefined ? STANDARD.liars : values.liars.split(',').map(parseBehaviour)
 /**
  * These runs report availability statistics. They continue after an overlong pause, to show whether
  * the room recovers.
  */
-const isRoom = habits !== null || lie !== null
+const reportsRoomStats = habits !== null || attackBehaviour !== null
 if (
-  isRoom &&
-  (mutant !== null || interval !== null || values.breaks || values.plots || values['by-space'] || (habits !== null && (values.leaks || lie !== null)))
+  reportsRoomStats &&
+  (mutant !== null || interval !== null || values.breaks || values.plots || values['by-space'] || (habits !== null && (values.leaks || attackBehaviour !== null)))
 )
-  stop(
+  exitWithError(
     '--visitors can only be combined with --family, --mode, --byzantine, --liars, --minutes and the seed options. --attack accepts the same options except --liars, plus --nodes and --leaks.'
   )
 const needsFixedMix =
   rules !== RULES_VERSION || values.plots || values['by-space'] || values.breaks || values.leaks || (mutant !== null && MUTANTS.includes(mutant))
 const mix = values.mix ?? (needsFixedMix ? 'fixed' : 'room')
-if (mix !== 'room' && mix !== 'fixed') stop(`--mix must be room or fixed, got "${mix}".`)
-if (mix === 'room' && needsFixedMix) stop('--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.')
+if (mix !== 'room' && mix !== 'fixed') exitWithError(`--mix must be room or fixed, got "${mix}".`)
+if (mix === 'room' && needsFixedMix) exitWithError('--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.')
 const maxMs = values['max-seconds'] === undefined ? Infinity : Number(values['max-seconds']) * 1000
-if (values.export !== undefined && seeds * families.length > 1) stop('--export writes the log of a single run. Use --seeds 1 and one family.')
+if (values.export !== undefined && seeds * families.length > 1) exitWithError('--export writes the log of a single run. Use --seeds 1 and one family.')
 
 let violations = 0
 let stalls = 0
@@ -364,13 +364,13 @@ let virtualMsRun = 0
 let outOfBound = 0
 const rooms: RoomReport[] = []
 
-function runOf(family: string, mode: number, seed: number): Run {
+function createRun(family: string, mode: number, seed: number): Run {
   const virtualMs = minutes * 60_000
-  if (lie !== null) return attackRun({ lie, seed, family, mode, nodes, byzantine, virtualMs, rules, leaks: values.leaks })
-  if (habits !== null) return visitedRoom({ seed, family, mode, byzantine, liars, virtualMs, rules, habits })
+  if (attackBehaviour !== null) return attackRun({ behaviour: attackBehaviour, seed, family, mode, nodes, byzantine, virtualMs, rules, leaks: values.leaks })
+  if (habits !== null) return createVisitorRun({ seed, family, mode, byzantine, liars: behaviours, virtualMs, rules, habits })
   if (mix === 'room') {
     const size = { nodes: values.nodes === undefined ? null : nodes, byzantine: (values.byzantine ?? values.liars) === undefined ? null : byzantine }
-    return roomMixRun({ seed, family, mode, ...size, liars, virtualMs, mutant, blockIntervalMs: (interval ?? 2) * 1000 })
+    return roomMixRun({ seed, family, mode, ...size, liars: behaviours, virtualMs, mutant, blockIntervalMs: (interval ?? 2) * 1000 })
   }
   const scenario: Scenario = {
     ...STANDARD,
@@ -379,7 +379,7 @@ function runOf(family: string, mode: number, seed: number): Run {
     seed,
     nodes,
     byzantine,
-    liars,
+    liars: behaviours,
     plots: values.plots || values['by-space'],
     ...(values['by-space'] ? { membership: MEMBERSHIP_SPACE } : {}),
     rules,
@@ -393,18 +393,18 @@ function runOf(family: string, mode: number, seed: number): Run {
   return { scenario, plan: planFaults(scenario) }
 }
 
-function livedThrough(run: Run): Attempt {
-  const { simulation, report } = liveThrough(run, platform)
+function attemptRoom(run: Run): Attempt {
+  const { simulation, report } = runRoom(run, platform)
   rooms.push(report)
-  if (!values.json) console.log(lineOfRoom(report))
+  if (!values.json) console.log(formatRoomReport(report))
   return { simulation, failures: report.failures }
 }
 
 for (const { name: family, mode, seed } of families.flatMap(each => Array.from({ length: seeds }, (_, i) => ({ ...each, seed: first + i })))) {
   if (elapsedMs() >= maxMs) break
   ran++
-  const run = runOf(family, mode, seed)
-  const result = values.export !== undefined ? exportLog(run, values.export) : isRoom ? livedThrough(run) : attempt(run)
+  const run = createRun(family, mode, seed)
+  const result = values.export !== undefined ? exportLog(run, values.export) : reportsRoomStats ? attemptRoom(run) : attempt(run)
   const { finalHeight, messages: sent, logHash } = result.simulation.result()
   const virtualMs = rooms.at(-1)?.virtualMs ?? result.simulation.now - SIM_EPOCH_MS
   const { isOutOfBound, checkpoints } = result.simulation
@@ -416,17 +416,17 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
     )
     continue
   }
-  say(run, result)
+  printResult(run, result)
   heights += rooms.at(-1)?.finalHeight ?? finalHeight
   messages += sent
   if (result.failures.length === 0) continue
   if (result.failures.every(({ invariant }) => invariant.startsWith('L'))) stalls++
   else violations++
-  const again = [
+  const replayFlags = [
     ...(['mix', 'visitors', 'nodes', 'byzantine'] as const).flatMap(name => (values[name] === undefined ? [] : [`--${name} ${values[name]}`])),
     `--minutes ${minutes} --seeds 1 --seed-start ${seed}`,
     ...(values.mode === undefined ? [] : [`--mode ${values.mode}`]),
-    ...(lie === null ? [] : [`--attack ${lie}`]),
+    ...(attackBehaviour === null ? [] : [`--attack ${attackBehaviour}`]),
     ...(values.liars === undefined ? [] : [`--liars ${values.liars}`]),
     ...(values.plots ? ['--plots'] : []),
     ...(values['by-space'] ? ['--by-space'] : []),
@@ -435,19 +435,19 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
     ...(interval === null ? [] : [`--interval ${interval}`]),
     ...(mutant === null ? [] : [`--mutant ${mutant.name}`])
   ].join(' ')
-  console.log(`  replay: npm run sim -- --family ${family} ${again} --verbose`)
+  console.log(`  replay: npm run sim -- --family ${family} ${replayFlags} --verbose`)
   if (values.shrink)
     shrinkTo(run, `${RUNS_FOLDER}/${family}-n${run.scenario.nodes}-f${run.scenario.byzantine}${mutant === null ? '' : `-${mutant.name}`}-${seed}.json`)
 }
 
 if (values.json) process.exit(0)
-if (isRoom) for (const line of linesOfRooms(rooms)) console.log(line)
+if (reportsRoomStats) for (const line of formatRoomSummary(rooms)) console.log(line)
 const seconds = elapsedMs() / 1000
 const virtualHours = virtualMsRun / 3_600_000
-const bySeed = (name: 'nodes' | 'byzantine'): boolean => mix === 'room' && !isRoom && values[name] === undefined
+const isChosenBySeed = (name: 'nodes' | 'byzantine'): boolean => mix === 'room' && !reportsRoomStats && values[name] === undefined
 if (outOfBound > 0) console.log(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
 console.log(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
 console.log(
-  `${families.map(({ name }) => name).join(', ')}${values.mode === undefined ? '' : ` ${values.mode}`} ${habits === null ? `n=${bySeed('nodes') ? '4-7' : nodes}` : habits.join(',')} f=${bySeed('byzantine') && values.liars === undefined ? '0-1' : byzantine}${mutant === null ? '' : ` mutant ${mutant.name}`}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`
+  `${families.map(({ name }) => name).join(', ')}${values.mode === undefined ? '' : ` ${values.mode}`} ${habits === null ? `n=${isChosenBySeed('nodes') ? '4-7' : nodes}` : habits.join(',')} f=${isChosenBySeed('byzantine') && values.liars === undefined ? '0-1' : byzantine}${mutant === null ? '' : ` mutant ${mutant.name}`}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`
 )
 process.exitCode = violations + stalls > 0 ? 1 : 0

@@ -9,8 +9,8 @@ export class SimClock {
    * that time.
    */
   #since: number
-  #shown: number
-  #rateMilli: number
+  #localAtSince: number
+  #driftPermille: number
 
   /**
    * @param start the virtual start time in milliseconds
@@ -21,11 +21,11 @@ export class SimClock {
   constructor(
     readonly start: number,
     readonly offsetMs: number,
-    readonly rateMilli: number
+    readonly driftPermille: number
   ) {
     this.#since = start
-    this.#shown = start + offsetMs
-    this.#rateMilli = rateMilli
+    this.#localAtSince = start + offsetMs
+    this.#driftPermille = driftPermille
   }
 
   /**
@@ -33,30 +33,30 @@ export class SimClock {
    * last change of drift.
    */
   at(time: number): number {
-    return Math.floor(this.#shown + ((time - this.#since) * (1000 + this.#rateMilli)) / 1000)
+    return Math.floor(this.#localAtSince + ((time - this.#since) * (1000 + this.#driftPermille)) / 1000)
   }
 
   /** Returns the first whole virtual millisecond at which the clock reads `local` or later. */
   when(local: number): number {
-    let time = Math.floor(this.#since + ((local - this.#shown) * 1000) / (1000 + this.#rateMilli)) - 1
+    let time = Math.floor(this.#since + ((local - this.#localAtSince) * 1000) / (1000 + this.#driftPermille)) - 1
     while (this.at(time) < local) time++
     return time
   }
 
   /** Changes the clock's drift from `now` on, without a jump. */
-  drift(now: number, rateMilli: number): void {
-    this.#shown = this.at(now)
+  drift(now: number, driftPermille: number): void {
+    this.#localAtSince = this.at(now)
     this.#since = now
-    this.#rateMilli = rateMilli
+    this.#driftPermille = driftPermille
   }
 
   /**
    * Undoes all calls to `drift`. The clock jumps forwards or backwards to the reading that it would
    * otherwise have had.
    */
-  setRight(): void {
+  resync(): void {
     this.#since = this.start
-    this.#shown = this.start + this.offsetMs
-    this.#rateMilli = this.rateMilli
+    this.#localAtSince = this.start + this.offsetMs
+    this.#driftPermille = this.driftPermille
   }
 }

@@ -6,15 +6,15 @@
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { RULES_VERSION } from '../core/state/version'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { SimClock } from './clock'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
 const MINUTE_MS = 60_000
 
-const PLATFORM = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const PLATFORM = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 it.each([
   ['midnight', -10 * MINUTE_MS],
@@ -23,7 +23,7 @@ it.each([
   ['chaos', 1000]
 ])('%s: a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
   const simulation = new Simulation(
-    { ...STANDARD, ...CALM, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
+    { ...STANDARD, ...FAULT_FREE, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
     { ...PLATFORM, cache: new VerificationCache() }
   )
   simulation.nodes[3]!.clock = new SimClock(SIM_EPOCH_MS, error, 0)
@@ -46,7 +46,7 @@ it.each([
 ])('%s: keeps finalising while a majority of clocks that were off by %i ms are corrected', (family, error) => {
   const ahead: string[] = []
   const simulation = new Simulation(
-    { ...STANDARD, ...CALM, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
+    { ...STANDARD, ...FAULT_FREE, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
     { ...PLATFORM, cache: new VerificationCache() },
     // Until the correction, only a minority of clocks show the true time, so R10 violations are
     // expected.
@@ -69,9 +69,9 @@ it.each([
 })
 
 it('does not let replayed messages from an offline peer set back the room time of a restarted node', () => {
-  const liar = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
+  const replayer = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
   const simulation = new Simulation(
-    { ...STANDARD, ...CALM, ...liar, seed: 3, rules: RULES_VERSION, nodes: 4, family: 'midnight', socialPerMinute: 0 },
+    { ...STANDARD, ...FAULT_FREE, ...replayer, seed: 3, rules: RULES_VERSION, nodes: 4, family: 'midnight', socialPerMinute: 0 },
     PLATFORM
   )
   const honest = simulation.nodes.filter(node => simulation.isHonest(node))

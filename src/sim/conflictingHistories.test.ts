@@ -61,7 +61,7 @@ function forkedRoom(withPhones: boolean) {
     }
   }
   pass(60)
-  const cut = sim.split([0])
+  const cut = sim.partition([0])
   isSplit = true
   pass(30)
   sim.submit(0, { kind: 'reanchor' })
@@ -107,7 +107,7 @@ describe('two final histories after a forced restart', { tags: 'slow' }, () => {
     expect(statusOf(withMajority).parted).toBe('chain')
     expect(room.finals[0]!.get(withServer.head.height)).toBe(toHex(withServer.head.hash))
     expect(withServer.head.height).toBeGreaterThan(room.height(0) - 4)
-    expect(room.phones.map(({ belief }) => belief.fork)).toEqual([null, null])
+    expect(room.phones.map(({ trust }) => trust.fork)).toEqual([null, null])
     expect(room.penalised).toEqual([])
   })
 

@@ -10,15 +10,15 @@ import type { SyncVerifier } from '../core/crypto/verifier'
 import { assert, fail, ok } from '../core/result'
 import { messageBytes } from '../core/wire'
 import type { Message, MessageOf } from '../core/wire'
-import { isRefusal, Reading } from '../node/peers/ingress'
-import type { Opened, Readable, Refusal } from '../node/peers/ingress'
+import { isRejection, LazyMessage } from '../node/peers/ingress'
+import type { OpenedMessage, ParsableMessage, Rejection } from '../node/peers/ingress'
 import { replyTo } from '../node/messages'
 import type { Effect, GossipName, Input, ReplyName, RequestName, Verified } from '../node/messages'
 import { rangeReply } from '../node/peers/serveRange'
 import type { PeerId, Topic } from '../node/ports'
-import { Handed } from './handed'
-import type { Proven } from './handed'
-import type { Said } from './liars/liar'
+import { InProcessMessage } from './handed'
+import type { VerifiedParts } from './handed'
+import type { OutgoingMessage } from './liars/liar'
 import { withoutProofs } from './mutants'
 import { LOST } from './network'
 import type { SimNetwork } from './network'
@@ -33,25 +33,25 @@ import type { SimNode } from './simNode'
 const REQUEST_TIMEOUT_MS = 3000
 
 /** Size of the cache of verified signatures. It covers two heights in a room of a hundred nodes. */
-const MAX_HELD_SIGNATURES = 4096
+const MAX_CACHED_SIGNATURES = 4096
 
 /** A scheduled event for a message in flight. */
 export type Delivery =
   /** All receivers of a gossip message share one event object. */
   | { kind: 'gossip'; from: number; message: SharedMessage }
-  | { kind: 'request'; from: number; to: number; life: number; id: number; asked: Readable<RequestName> }
+  | { kind: 'request'; from: number; to: number; life: number; id: number; asked: ParsableMessage<RequestName> }
   /** `answer` is null if the request has timed out. */
-  | { kind: 'reply'; from: number; to: number; life: number; id: number; answer: Readable<ReplyName> | null }
+  | { kind: 'reply'; from: number; to: number; life: number; id: number; answer: ParsableMessage<ReplyName> | null }
 
 type Gossip = Extract<Delivery, { kind: 'gossip' }>
 
 /** The parts of the simulation that the transport depends on. */
-export interface CourierHost {
+export interface TransportHost {
   readonly now: number
   readonly nodes: readonly SimNode[]
   readonly scenario: Scenario
   readonly observer: SentObserver
-  readonly hands: Hands | null
+  readonly interceptor: MessageInterceptor | null
   readonly platform: { readonly shareMessages?: boolean }
   /**
    * Schedules a delivery for virtual time `at`.
@@ -59,7 +59,7 @@ export interface CourierHost {
    */
   plan(at: number, delivery: Delivery, to?: number): void
   /** Called for each message that an honest node publishes. */
-  said(node: SimNode, message: MessageOf<GossipName>): void
+  onHonestPublish(node: SimNode, message: MessageOf<GossipName>): void
   /**
    * Passes an input to a node's core.
    * @param word a number that identifies the input in the log hash, along with its kind
@@ -72,15 +72,15 @@ export interface CourierHost {
  * interceptor, each message gets a random stream derived from its identity, so adding or removing
  * one message does not affect the randomness of any other.
  */
-export interface Hands {
+export interface MessageInterceptor {
   /** Returns the random stream for a request or reply that is sent at `now`. */
-  lot(from: number, to: number, now: number): Random
-  touch(from: number, to: number, message: SharedMessage, now: number): Touched
+  randomFor(from: number, to: number, now: number): Random
+  intercept(from: number, to: number, message: SharedMessage, now: number): Interception
   /** Returns true if the node should withhold a reply of this kind. */
   withholds(from: number, kind: ReplyName, now: number): boolean
 }
 
-export interface Touched {
+export interface Interception {
   random: Random
   /** The bytes to send instead, or null to send the original message. */
   changed: Uint8Array | null
@@ -109,49 +109,49 @@ function dueAt({ due }: SharedMessage, node: number): number {
   return due?.get(node) ?? Infinity
 }
 
-export class Courier {
+export class SimTransport {
   /** The number of messages sent, counted once per receiver. */
   messages = 0
   /** The number of gossip messages delivered, including duplicates. */
   deliveries = 0
   /** The number of rejected messages by error code, summed over all nodes. */
-  readonly refusals = new Map<string, number>()
+  readonly rejections = new Map<string, number>()
   readonly pool: MessagePool
   /** The peer id of each node, by node index. */
-  readonly #names: readonly PeerId[]
-  readonly #proven: Proven = new WeakSet()
+  readonly #peerIds: readonly PeerId[]
+  readonly #proven: VerifiedParts = new WeakSet()
   /** Successful signature checks, keyed by the object identity of the signature. */
-  readonly #held = new GenerationMap<Uint8Array, SignatureCheck>(MAX_HELD_SIGNATURES)
+  readonly #verifiedSignatures = new GenerationMap<Uint8Array, SignatureCheck>(MAX_CACHED_SIGNATURES)
 
   constructor(
     readonly networkId: Uint8Array,
     readonly network: SimNetwork,
     readonly verifier: SyncVerifier,
-    readonly host: CourierHost
+    readonly host: TransportHost
   ) {
     this.pool = new MessagePool(networkId)
-    this.#names = Array.from({ length: network.nodes }, (_, i) => String(i))
+    this.#peerIds = Array.from({ length: network.nodes }, (_, i) => String(i))
   }
 
   /**
    * Broadcasts a node's message to all other nodes. For a Byzantine node, its adversary decides
    * what is sent instead.
    */
-  publish(node: SimNode, topic: Topic, said: MessageOf<GossipName>): void {
-    const bytes = messageBytes(said)
-    if (node.liar !== null) return this.sayAll(node, node.liar.say(topic, bytes))
-    const message = this.pool.of(topic, bytes, this.#readable<GossipName>(said))
+  publish(node: SimNode, topic: Topic, outgoing: MessageOf<GossipName>): void {
+    const bytes = messageBytes(outgoing)
+    if (node.adversary !== null) return this.sendAdversarial(node, node.adversary.onPublish(topic, bytes))
+    const message = this.pool.of(topic, bytes, this.#readable<GossipName>(outgoing))
     const { decoded } = message.reading
     assert(decoded.ok, 'a message from an honest node must be decodable')
-    this.host.said(node, decoded.value)
+    this.host.onHonestPublish(node, decoded.value)
     const { nodes, now } = this.host
     const gossip = { kind: 'gossip', from: node.index, message } as const
     for (let to = 0; to < nodes.length; to++) if (to !== node.index) this.#send(gossip, to, now)
   }
 
   /** Sends an adversary's messages, each to its chosen receivers and with its chosen delay. */
-  sayAll(node: SimNode, said: readonly Said[]): void {
-    for (const { topic, bytes, to, afterMs = 0 } of said) {
+  sendAdversarial(node: SimNode, outgoing: readonly OutgoingMessage[]): void {
+    for (const { topic, bytes, to, afterMs = 0 } of outgoing) {
       const gossip = { kind: 'gossip', from: node.index, message: this.pool.of(topic, bytes) } as const
       for (const receiver of to) this.#send(gossip, receiver, this.host.now + afterMs)
     }
@@ -161,10 +161,10 @@ export class Courier {
    * Forwards a gossip message to other nodes. Nodes that will already have the message are skipped,
    * since they would drop the copy.
    */
-  #handOn(node: SimNode, from: number, message: SharedMessage): void {
+  #forward(node: SimNode, from: number, message: SharedMessage): void {
     const { now, nodes } = this.host
-    const soonest = now + this.network.leastLatencyMs
-    for (const to of node.liar?.lies === true ? node.liar.handsOnTo(message.topic) : nodes.keys()) {
+    const soonest = now + this.network.minLatencyMs
+    for (const to of node.adversary?.isActive === true ? node.adversary.forwardTargets(message.topic) : nodes.keys()) {
       if (to === node.index || to === from || !nodes[to]!.online || dueAt(message, to) <= soonest) continue
       const arriveAt = this.#arrival(node.index, to)
       if (arriveAt === LOST || arriveAt >= dueAt(message, to)) continue
@@ -174,7 +174,7 @@ export class Courier {
     }
   }
 
-  get #shares(): boolean {
+  get #sharesMessages(): boolean {
     return this.host.platform.shareMessages !== false
   }
 
@@ -182,22 +182,22 @@ export class Courier {
    * Wraps an outgoing message for its receivers. They get the object itself, or only its bytes if
    * the platform disables sharing.
    */
-  #readable<N extends Message['kind']>(message: MessageOf<N>): Readable<N> {
-    return this.#shares ? new Handed<N>(this.networkId, message, this.#proven) : new Reading<N>(this.networkId, messageBytes(message), [message.kind])
+  #readable<N extends Message['kind']>(message: MessageOf<N>): ParsableMessage<N> {
+    return this.#sharesMessages ? new InProcessMessage<N>(this.networkId, message, this.#proven) : new LazyMessage<N>(this.networkId, messageBytes(message), [message.kind])
   }
 
   /** Like `#send`, but lets the interceptor decide what happens to the message. */
-  #sendByHand(hands: Hands, from: number, to: number, message: SharedMessage, sentAt: number): void {
+  #sendIntercepted(interceptor: MessageInterceptor, from: number, to: number, message: SharedMessage, sentAt: number): void {
     const { now, nodes, scenario } = this.host
-    const touched = hands.touch(from, to, message, now)
-    const carried = touched.changed === null ? message : this.pool.of(message.topic, touched.changed)
-    const copies = touched.isDouble || this.network.doubles(touched.random) ? 2 : 1
+    const interception = interceptor.intercept(from, to, message, now)
+    const carried = interception.changed === null ? message : this.pool.of(message.topic, interception.changed)
+    const copies = interception.isDouble || this.network.shouldDuplicate(interception.random) ? 2 : 1
     for (let copy = 0; copy < copies; copy++) {
       this.messages++
-      const isLost = touched.isSilenced || (touched.isLost && copy === 0)
-      const way = nodes[to]!.online && !isLost ? this.network.arrival(from, to, sentAt, touched.random) : LOST
-      const arriveAt = way === LOST ? LOST : way + touched.lateMs
-      touched.sent(arriveAt)
+      const isLost = interception.isSilenced || (interception.isLost && copy === 0)
+      const baseArrival = nodes[to]!.online && !isLost ? this.network.arrival(from, to, sentAt, interception.random) : LOST
+      const arriveAt = baseArrival === LOST ? LOST : baseArrival + interception.lateMs
+      interception.sent(arriveAt)
       if (arriveAt === LOST) continue
       if (scenario.handsOn) (carried.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(carried, to)))
       this.host.plan(arriveAt, { kind: 'gossip', from, message: carried }, to)
@@ -206,26 +206,26 @@ export class Courier {
 
   /** Returns the arrival time of a request or reply that is sent now, or `LOST`. */
   #arrival(from: number, to: number): number {
-    const { hands, now } = this.host
-    return this.network.arrival(from, to, now, hands?.lot(from, to, now))
+    const { interceptor, now } = this.host
+    return this.network.arrival(from, to, now, interceptor?.randomFor(from, to, now))
   }
 
   #send(gossip: Gossip, to: number, sentAt: number): void {
     const { from, message } = gossip
-    const { hands } = this.host
-    if (hands !== null) return this.#sendByHand(hands, from, to, message, sentAt)
+    const { interceptor } = this.host
+    if (interceptor !== null) return this.#sendIntercepted(interceptor, from, to, message, sentAt)
     this.messages++
     const online = this.host.nodes[to]!.online
-    for (let copies = this.network.doubles() ? 2 : 1; copies > 0; copies--) {
+    for (let copies = this.network.shouldDuplicate() ? 2 : 1; copies > 0; copies--) {
       const arriveAt = online ? this.network.arrival(from, to, sentAt) : LOST
-      if (this.host.observer.sent !== undefined) this.#showSent(from, to, message, arriveAt)
+      if (this.host.observer.sent !== undefined) this.#notifySent(from, to, message, arriveAt)
       if (arriveAt === LOST) continue
       if (this.host.scenario.handsOn) (message.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(message, to)))
       this.host.plan(arriveAt, gossip, to)
     }
   }
 
-  #showSent(from: number, to: number, message: SharedMessage, arriveAt: number): void {
+  #notifySent(from: number, to: number, message: SharedMessage, arriveAt: number): void {
     const lost = arriveAt === LOST
     this.host.observer.sent?.({
       from,
@@ -248,34 +248,34 @@ export class Courier {
       return
     }
     this.deliveries++
-    node.liar?.hear(message.topic, message.bytes)
+    node.adversary?.observe(message.topic, message.bytes)
     const opened = node.ingress.openGossip(
-      this.#names[from]!,
+      this.#peerIds[from]!,
       message.topic,
       message.bytes,
       message,
       node.clock.at(now),
-      this.#shares ? message.reading : undefined
+      this.#sharesMessages ? message.reading : undefined
     )
-    if (isRefusal(opened)) return this.countRefusal(opened.code)
-    const admitted: Verified<MessageOf<GossipName>> | Refusal = this.#shares
+    if (isRejection(opened)) return this.countRejection(opened.code)
+    const admitted: Verified<MessageOf<GossipName>> | Rejection = this.#sharesMessages
       ? (message.admitted ??= this.#admit(node, opened, message.reading))
       : this.#admit(node, opened)
-    if (isRefusal(admitted)) return this.countRefusal(admitted.code)
-    if (this.host.scenario.handsOn) this.#handOn(node, from, message)
-    this.host.input(node, { type: 'gossip', from: this.#names[from]!, message: admitted }, message.word)
+    if (isRejection(admitted)) return this.countRejection(admitted.code)
+    if (this.host.scenario.handsOn) this.#forward(node, from, message)
+    this.host.input(node, { type: 'gossip', from: this.#peerIds[from]!, message: admitted }, message.word)
   }
 
   /**
    * Verifies a message's signatures and admits it through ingress. The parts of an admitted
    * in-process message are marked as verified.
    */
-  #admit<N extends Message['kind']>(node: SimNode, opened: Opened<N>, reading?: Readable<N>): Verified<MessageOf<N>> | Refusal {
+  #admit<N extends Message['kind']>(node: SimNode, opened: OpenedMessage<N>, reading?: ParsableMessage<N>): Verified<MessageOf<N>> | Rejection {
     const message = node.ingress.admit(
       opened,
-      opened.checks.map(check => this.#holds(check))
+      opened.checks.map(check => this.#verifySignature(check))
     )
-    if (reading instanceof Handed && reading.opened === opened && !isRefusal(message)) reading.admitted()
+    if (reading instanceof InProcessMessage && reading.opened === opened && !isRejection(message)) reading.recordVerified()
     return message
   }
 
@@ -284,16 +284,16 @@ export class Courier {
    * signatures that already arrived as votes, and comparing these is cheaper than computing a key
    * for the verifier's cache.
    */
-  #holds(check: SignatureCheck): boolean {
-    const known = this.#held.get(check.signature)
+  #verifySignature(check: SignatureCheck): boolean {
+    const known = this.#verifiedSignatures.get(check.signature)
     if (known !== undefined && equalBytes(known.publicKey, check.publicKey) && equalBytes(known.message, check.message)) return true
-    const holds = this.verifier.verify(check)
-    if (holds && this.#shares) this.#held.set(check.signature, check)
-    return holds
+    const isValid = this.verifier.verify(check)
+    if (isValid && this.#sharesMessages) this.#verifiedSignatures.set(check.signature, check)
+    return isValid
   }
 
-  countRefusal(code: string): void {
-    this.refusals.set(code, (this.refusals.get(code) ?? 0) + 1)
+  countRejection(code: string): void {
+    this.rejections.set(code, (this.rejections.get(code) ?? 0) + 1)
   }
 
   sendRequest(node: SimNode, { id, to, message }: Extract<Effect, { type: 'request' }>): void {
@@ -301,10 +301,10 @@ export class Courier {
     node.requests.set(id, message.kind)
     this.messages++
     const arriveAt = this.host.nodes[responder]!.online ? this.#arrival(node.index, responder) : LOST
-    const place = { from: node.index, to: responder, life: node.life, id }
+    const route = { from: node.index, to: responder, life: node.life, id }
     if (arriveAt !== LOST) {
       const asked = this.#readable<RequestName>(message)
-      this.host.plan(arriveAt, { kind: 'request', ...place, asked })
+      this.host.plan(arriveAt, { kind: 'request', ...route, asked })
     }
     this.host.plan(this.host.now + REQUEST_TIMEOUT_MS, { kind: 'reply', from: responder, to: node.index, life: node.life, id, answer: null })
   }
@@ -316,18 +316,18 @@ export class Courier {
       if (node.online) this.host.plan(node.frozenUntil, event)
       return
     }
-    const opened = node.ingress.openRequest(this.#names[from]!, asked.bytes, node.clock.at(this.host.now), asked)
-    if (isRefusal(opened)) return this.countRefusal(opened.code)
+    const opened = node.ingress.openRequest(this.#peerIds[from]!, asked.bytes, node.clock.at(this.host.now), asked)
+    if (isRejection(opened)) return this.countRejection(opened.code)
     const message = this.#admit(node, opened, asked)
-    if (isRefusal(message)) return this.countRefusal(message.code)
-    const effects = this.host.input(node, { type: 'request', id, from: this.#names[from]!, message }, id)
+    if (isRejection(message)) return this.countRejection(message.code)
+    const effects = this.host.input(node, { type: 'request', id, from: this.#peerIds[from]!, message }, id)
     const honest = this.#replyOf(node, effects)
-    const isKept = honest !== null && this.host.hands?.withholds(to, honest.kind, this.host.now) === true
-    const said = honest === null || isKept ? null : node.liar === null ? honest : node.liar.answer(honest)
+    const isWithheld = honest !== null && this.host.interceptor?.withholds(to, honest.kind, this.host.now) === true
+    const reply = honest === null || isWithheld ? null : node.adversary === null ? honest : node.adversary.answer(honest)
     this.messages++
-    const arriveAt = said === null || !this.host.nodes[from]!.online ? LOST : this.#arrival(to, from)
-    if (said === null || arriveAt === LOST) return
-    const answer = this.#readable<ReplyName>(said)
+    const arriveAt = reply === null || !this.host.nodes[from]!.online ? LOST : this.#arrival(to, from)
+    if (reply === null || arriveAt === LOST) return
+    const answer = this.#readable<ReplyName>(reply)
     this.host.plan(arriveAt, { kind: 'reply', from: to, to: from, life, id, answer })
   }
 
@@ -348,12 +348,12 @@ export class Courier {
     if (asked === undefined || life !== node.life || !node.online) return
     if (!awake(node, this.host.now)) return this.host.plan(node.frozenUntil, event)
     node.requests.delete(id)
-    const peer = this.#names[from]!
+    const peer = this.#peerIds[from]!
     if (answer === null) return void this.host.input(node, { type: 'reply', id, from: peer, result: fail('timeout') }, -id)
-    const opened = node.ingress.openAnswer(answer.opened)
-    const message = isRefusal(opened) ? opened : this.#admit(node, opened, answer)
-    if (isRefusal(message)) {
-      this.countRefusal(`reply-${message.code}`)
+    const opened = node.ingress.filterReply(answer.opened)
+    const message = isRejection(opened) ? opened : this.#admit(node, opened, answer)
+    if (isRejection(message)) {
+      this.countRejection(`reply-${message.code}`)
       return void this.host.input(node, { type: 'reply', id, from: peer, result: fail('bad-reply', message.code) }, answer.size)
     }
     assert(message.kind === replyTo(asked), 'the kind of a reply must match its request')

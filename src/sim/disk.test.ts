@@ -1,18 +1,18 @@
 import { StoreError } from '../node/ports'
 import type { StoreUsage } from '../node/ports'
-import { MediumStore, NO_NOTE } from '../node/store/mediumStore'
-import type { Medium, Step, Transaction } from '../node/store/transaction'
+import { BackendStore, NO_OWNER_RECORD } from '../node/store/mediumStore'
+import type { StorageBackend, Step, Transaction } from '../node/store/transaction'
 import { storeContract } from '../platform/contract/storeContract'
-import { copied } from '../platform/copied'
-import { freshWriter } from '../platform/freshWriter'
+import { deepCopy } from '../platform/copied'
+import { newWriterId } from '../platform/freshWriter'
 import { SimDisk } from './disk'
 
 /**
  * Adapts the simulated disk to the storage backend interface. As in a real store, each write waits
  * until it is durable. Closing the backend cuts the power, which loses any unacknowledged write.
  */
-class SimMedium implements Medium {
-  readonly freshWriter = freshWriter
+class SimBackend implements StorageBackend {
+  readonly newWriterId = newWriterId
   #closed = false
 
   constructor(private readonly disk: SimDisk) {
@@ -31,7 +31,7 @@ class SimMedium implements Medium {
   async write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
     const { result, changes } = this.#run(step)
     const { removals, additions } = changes
-    const { number } = this.disk.write(copied({ removals, additions }), 0, 1)
+    const { number } = this.disk.write(deepCopy({ removals, additions }), 0, 1)
     this.disk.acknowledge(number)
     return result
   }
@@ -67,10 +67,10 @@ class SimMedium implements Medium {
 const disks = new Map<string, SimDisk>()
 
 storeContract('the simulated disk', {
-  open: async (name, openMark) => {
+  open: async (name, openWatermark) => {
     const disk = disks.get(name) ?? new SimDisk()
     disks.set(name, disk)
-    return new MediumStore(new SimMedium(disk), { openMark, maker: NO_NOTE })
+    return new BackendStore(new SimBackend(disk), { openWatermark, ownerRecord: NO_OWNER_RECORD })
   },
   // The disk backs itself up on every open, and the contract suite opens it once more before
   // restoring.

@@ -26,17 +26,17 @@ export class SimDisk {
    * writes that are visible but not yet durable.
    */
   #view = new MemoryTables()
-  #safe = new MemoryTables()
+  #durable = new MemoryTables()
   #backup = new MemoryTables()
   #journal: (Written & { changes: Changes })[] = []
-  #number = 0
+  #lastWriteNumber = 0
   #busyUntil = 0
 
   /** Powers the disk on and runs the given steps. Their changes are durable immediately. */
   open(...steps: ((tx: Transaction) => Step<unknown>)[]): void {
-    for (const step of steps) this.#safe.apply(this.#safe.run(step).changes)
-    this.#view = new MemoryTables(this.#safe)
-    this.#backup = new MemoryTables(this.#safe)
+    for (const step of steps) this.#durable.apply(this.#durable.run(step).changes)
+    this.#view = new MemoryTables(this.#durable)
+    this.#backup = new MemoryTables(this.#durable)
   }
 
   /**
@@ -51,7 +51,7 @@ export class SimDisk {
     this.#flush(({ doneAt }) => doneAt + FLUSH_MS <= now)
     this.#busyUntil = Math.max(this.#busyUntil, now) + takesMs
     this.#view.apply(changes)
-    const written = { number: ++this.#number, doneAt: this.#busyUntil }
+    const written = { number: ++this.#lastWriteNumber, doneAt: this.#busyUntil }
     this.#journal.push({ ...written, changes })
     return written
   }
@@ -61,9 +61,9 @@ export class SimDisk {
     this.#flush(pending => pending.number <= number)
   }
 
-  #flush(isSafe: (pending: Written) => boolean): void {
+  #flush(isDurable: (pending: Written) => boolean): void {
     let count = 0
-    while (count < this.#journal.length && isSafe(this.#journal[count]!)) this.#safe.apply(this.#journal[count++]!.changes)
+    while (count < this.#journal.length && isDurable(this.#journal[count]!)) this.#durable.apply(this.#journal[count++]!.changes)
     this.#journal.splice(0, count)
   }
 
@@ -81,7 +81,7 @@ export class SimDisk {
   /** Erases the disk or, if `backup` is true, restores its contents from the last `open`. */
   wipe(backup: boolean): void {
     this.#journal = []
-    this.#safe = new MemoryTables(backup ? this.#backup : null)
+    this.#durable = new MemoryTables(backup ? this.#backup : null)
   }
 
   get usedBytes(): number {

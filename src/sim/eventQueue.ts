@@ -15,7 +15,7 @@ const WHEEL_MS = 8192
 
 const slotOf = (at: number): number => at & (WHEEL_MS - 1)
 
-interface Planned<E> {
+interface ScheduledEvent<E> {
   at: number
   seq: number
   event: E
@@ -34,12 +34,12 @@ export class EventQueue<E> {
   node = 0
   /** Each slot is a flat list of alternating events and target nodes. */
   readonly #wheel: ((E | number)[] | null)[] = Array.from({ length: WHEEL_MS }, () => null)
-  readonly #far: Planned<E>[] = []
+  readonly #far: ScheduledEvent<E>[] = []
   /** The time of the last popped event. The wheel covers [#base, #base + WHEEL_MS). */
   #base = 0
   /** The read position within the slot for `#base`. */
   #taken = 0
-  #near = 0
+  #nearCount = 0
   #seq = 0
   /** The cached time of the next event, or NaN if it must be recomputed. */
   #next = Infinity
@@ -50,12 +50,12 @@ export class EventQueue<E> {
   }
 
   get size(): number {
-    return this.#near + this.#far.length
+    return this.#nearCount + this.#far.length
   }
 
   /** The time of the next event, or Infinity if the queue is empty. */
   get nextAt(): number {
-    if (Number.isNaN(this.#next)) this.#next = this.#look()
+    if (Number.isNaN(this.#next)) this.#next = this.#findNextTime()
     return this.#next
   }
 
@@ -69,7 +69,7 @@ export class EventQueue<E> {
 
   #pushNear(at: number, event: E, node: number): void {
     ;(this.#wheel[slotOf(at)] ??= []).push(event, node)
-    this.#near++
+    this.#nearCount++
   }
 
   /**
@@ -83,7 +83,7 @@ export class EventQueue<E> {
     const slot = this.#wheel[slotOf(at)]!
     const event = slot[this.#taken++] as E
     this.node = slot[this.#taken++] as number
-    this.#near--
+    this.#nearCount--
     if (this.#taken === slot.length) {
       this.#wheel[slotOf(at)] = null
       this.#taken = 0
@@ -92,8 +92,8 @@ export class EventQueue<E> {
     return event
   }
 
-  #look(): number {
-    if (this.#near === 0) return this.#far[0]?.at ?? Infinity
+  #findNextTime(): number {
+    if (this.#nearCount === 0) return this.#far[0]?.at ?? Infinity
     for (let at = this.#base; ; at++) if (this.#wheel[slotOf(at)] !== null) return at
   }
 
@@ -104,40 +104,40 @@ export class EventQueue<E> {
   #advance(at: number): void {
     this.#base = at
     while (this.#far.length > 0 && this.#far[0]!.at < at + WHEEL_MS) {
-      const planned = this.#popFar()
-      this.#pushNear(planned.at, planned.event, planned.node)
+      const scheduled = this.#popFar()
+      this.#pushNear(scheduled.at, scheduled.event, scheduled.node)
     }
   }
 
-  #pushFar(planned: Planned<E>): void {
+  #pushFar(scheduled: ScheduledEvent<E>): void {
     const heap = this.#far
     let i = heap.length
-    heap.push(planned)
+    heap.push(scheduled)
     while (i > 0) {
       const up = (i - 1) >> 1
-      if (!before(planned, heap[up]!)) break
+      if (!isEarlier(scheduled, heap[up]!)) break
       heap[i] = heap[up]!
       i = up
     }
-    heap[i] = planned
+    heap[i] = scheduled
   }
 
-  #popFar(): Planned<E> {
+  #popFar(): ScheduledEvent<E> {
     const heap = this.#far
     const top = heap[0]!
     const last = heap.pop()!
-    if (heap.length > 0) this.#sink(last)
+    if (heap.length > 0) this.#siftDown(last)
     return top
   }
 
-  #sink(item: Planned<E>): void {
+  #siftDown(item: ScheduledEvent<E>): void {
     const heap = this.#far
     let i = 0
     for (;;) {
       let down = 2 * i + 1
       if (down >= heap.length) break
-      if (down + 1 < heap.length && before(heap[down + 1]!, heap[down]!)) down++
-      if (!before(heap[down]!, item)) break
+      if (down + 1 < heap.length && isEarlier(heap[down + 1]!, heap[down]!)) down++
+      if (!isEarlier(heap[down]!, item)) break
       heap[i] = heap[down]!
       i = down
     }
@@ -145,6 +145,6 @@ export class EventQueue<E> {
   }
 }
 
-function before(a: Planned<unknown>, b: Planned<unknown>): boolean {
+function isEarlier(a: ScheduledEvent<unknown>, b: ScheduledEvent<unknown>): boolean {
   return a.at < b.at || (a.at === b.at && a.seq < b.seq)
 }

@@ -8,7 +8,7 @@ import { memo } from '../core/memo'
 import { ok } from '../core/result'
 import type { Result } from '../core/result'
 import type { Transaction } from '../core/schema'
-import { isShared } from '../core/state/blockStart'
+import { isSharedBlockStart } from '../core/state/blockStart'
 import { applyTransaction, checkTransaction } from '../core/state/transactions'
 import type { StateEdit, WorldState } from '../core/state/worldState'
 
@@ -55,16 +55,16 @@ export class ExecutionMemo implements ExecutionCache {
  * Returns transaction rules that cache the mempool admission check, because many nodes check the
  * same transaction object against the same state.
  */
-export function sharedChecks(): TransactionRules {
-  const verdictsOn = memo((_state: StateEdit) => new WeakMap<Transaction, ReturnType<typeof checkTransaction>>())
+export function memoisedTransactionRules(): TransactionRules {
+  const resultsFor = memo((_state: StateEdit) => new WeakMap<Transaction, ReturnType<typeof checkTransaction>>())
   return {
     apply: applyTransaction,
     check(context, transaction) {
-      if (!isShared(context.state)) return checkTransaction(context, transaction)
-      const verdicts = verdictsOn(context.state)
-      let verdict = verdicts.get(transaction)
-      if (verdict === undefined) verdicts.set(transaction, (verdict = checkTransaction(context, transaction)))
-      return verdict
+      if (!isSharedBlockStart(context.state)) return checkTransaction(context, transaction)
+      const results = resultsFor(context.state)
+      let checked = results.get(transaction)
+      if (checked === undefined) results.set(transaction, (checked = checkTransaction(context, transaction)))
+      return checked
     }
   }
 }

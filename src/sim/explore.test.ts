@@ -4,7 +4,7 @@ import { explore } from './explore'
 import type { ExploreReport } from './explore'
 import { EXPLORE_MUTANTS, ONE_CRASH, ONE_HEIGHT, ONE_HEIGHT_WITH_TASTES, twoHeights } from './exploreCases'
 
-const holds = (report: ExploreReport) => {
+const expectNoViolation = (report: ExploreReport) => {
   expect(report.violation).toBeNull()
   expect(report.exhausted).toBe(true)
   expect(report.audited).toBeGreaterThan(50)
@@ -13,14 +13,14 @@ const holds = (report: ExploreReport) => {
 describe('model checker', () => {
   it('finds no violation of S1, S2, S3, S5 or L1 in any schedule of one height, with one of four replicas equivocating', () => {
     const report = explore(ONE_HEIGHT)
-    holds(report)
+    expectNoViolation(report)
     expect(report.states).toBeGreaterThan(100_000)
     expect(report.progressChecked).toBe(report.states)
   })
 
   it('finds no violation of S1, S2, S3, S5 or L1 in two heights with up to three deviations from a fair schedule', () => {
     const report = explore(twoHeights(3))
-    holds(report)
+    expectNoViolation(report)
     expect(report.states).toBeGreaterThan(100_000)
     expect(report.progressChecked).toBeGreaterThan(100)
   })

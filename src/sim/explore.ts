@@ -17,12 +17,12 @@
 import { toHex } from '../core/bytes'
 import { assert } from '../core/result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../core/schema'
-import { LIAR, popcount, QUORUM, Seat, SEATS, SLOT_MS, START_MS, Table } from './exploreSeat'
-import type { SeatRules, Step } from './exploreSeat'
+import { ADVERSARY, popcount, QUORUM, Replica, REPLICA_COUNT, SLOT_MS, START_MS, ModelContext } from './exploreSeat'
+import type { ReplicaRules, Step } from './exploreSeat'
 
 export interface ExploreOptions {
   /** Mutations to apply. Defaults to the real rules. */
-  rules?: SeatRules
+  rules?: ReplicaRules
   /**
    * The weight at which votes are delivered together. Lower it for a mutant that reacts to less
    * than a quorum.
@@ -56,10 +56,10 @@ export interface ExploreOptions {
   stop?: () => boolean
 }
 
-export type Explored = 'S1' | 'S2' | 'S3' | 'S5' | 'L1'
+export type CheckedInvariant = 'S1' | 'S2' | 'S3' | 'S5' | 'L1'
 
 export interface Counterexample {
-  invariant: Explored
+  invariant: CheckedInvariant
   detail: string
   /** A description of each step that leads to the violation. */
   schedule: readonly string[]
@@ -69,7 +69,7 @@ export interface ExploreReport {
   /** The number of distinct room states. */
   states: number
   /** The number of distinct replica states, each reached by running the real code. */
-  seatStates: number
+  replicaStates: number
   /** The number of choices followed. */
   transitions: number
   /** A lower bound on the number of schedules that end in a terminal state. */
@@ -92,13 +92,13 @@ const MAX_FAIR_STEPS = 2000
  * Number of replica objects that are cached so that their next step needs no replay. They take
  * about 200 MiB.
  */
-const MAX_LIVE_SEATS = 20_000
+const MAX_CACHED_REPLICAS = 20_000
 /**
  * Limit on the states of one replica, so that three state ids fit into one key below 2^53. The
  * search ends at this limit.
  */
-const MAX_SEAT_STATES = 200_000
-const HONEST = SEATS - 1
+const MAX_REPLICA_STATES = 200_000
+const HONEST = REPLICA_COUNT - 1
 /**
  * Two histories of a replica are merged when their digests are equal. One in this many merges is
  * audited at the end of the search: both histories are replayed and must respond identically to
@@ -106,27 +106,27 @@ const HONEST = SEATS - 1
  */
 const AUDIT_EVERY = 4
 /** Number of steps that are reported for a stall. The later steps are only timers. */
-const MAX_TOLD_STEPS = 24
+const MAX_REPORTED_STEPS = 24
 /** Number of room states between calls to `stop`, which amounts to a few milliseconds. */
-const ASK_EVERY = 256
+const STOP_POLL_INTERVAL = 256
 
 const STEP_CODES: readonly Step['do'][] = ['block', 'votes', 'timer', 'crash']
 
 /** Packs a step's type, block, vote kind and voters into one number. */
-function codeOf(step: Step): number {
+function encodeStep(step: Step): number {
   const kind = STEP_CODES.indexOf(step.do)
   if (step.do === 'block') return kind + 4 * step.block
   if (step.do === 'votes') return kind + 4 * (step.who + 16 * (step.kind + 4 * step.block))
   return kind
 }
 
-function stepOf(code: number): Step {
-  const rest = Math.floor(code / 4)
+function decodeStep(code: number): Step {
+  const operands = Math.floor(code / 4)
   switch (STEP_CODES[code % 4]!) {
     case 'block':
-      return { do: 'block', block: rest }
+      return { do: 'block', block: operands }
     case 'votes':
-      return { do: 'votes', who: rest % 16, kind: Math.floor(rest / 16) % 4, block: Math.floor(rest / 64) }
+      return { do: 'votes', who: operands % 16, kind: Math.floor(operands / 16) % 4, block: Math.floor(operands / 64) }
     case 'timer':
       return { do: 'timer' }
     case 'crash':
@@ -135,14 +135,14 @@ function stepOf(code: number): Step {
 }
 
 /** One state of one replica, with the properties that the search reads. */
-interface SeatState {
+interface ReplicaState {
   id: number
   number: number
-  before: SeatState | null
+  before: ReplicaState | null
   code: number
-  next: Map<number, SeatState>
+  next: Map<number, ReplicaState>
   wakeAt: number
-  lives: number
+  restarts: number
   round: number
   finals: readonly number[]
   /** The blocks that the replica has proposed. */
@@ -155,54 +155,54 @@ interface SeatState {
   parents: ReadonlySet<number>
   /** The certificates that the replica holds, encoded like `votes`. */
   certificates: ReadonlySet<number>
-  problem: Seat['problem']
+  problem: Replica['problem']
 }
 
 /** The state graphs of all honest replicas, discovered by running them. */
-class SeatGraph {
+class ReplicaGraph {
   /** Indexed by replica number, then by state id. */
-  readonly states: SeatState[][] = Array.from({ length: HONEST }, () => [])
+  readonly states: ReplicaState[][] = Array.from({ length: HONEST }, () => [])
   /** True once a replica has more states than a key can encode. The search must then end. */
   full = false
-  readonly #byDigest = new Map<string, SeatState>()
-  readonly #live = new Map<SeatState, Seat>()
+  readonly #byDigest = new Map<string, ReplicaState>()
+  readonly #cachedReplicas = new Map<ReplicaState, Replica>()
   /** A sample of the transitions that reached a known state through a different history. */
-  readonly #met: { state: SeatState; before: SeatState; code: number }[] = []
-  #meetings = 0
+  readonly #auditSamples: { state: ReplicaState; before: ReplicaState; code: number }[] = []
+  #mergeCount = 0
 
-  constructor(readonly table: Table) {}
+  constructor(readonly table: ModelContext) {}
 
-  start(number: number): SeatState {
-    return this.#meet(new Seat(this.table, number), null, -1)
+  start(number: number): ReplicaState {
+    return this.#intern(new Replica(this.table, number), null, -1)
   }
 
-  after(state: SeatState, code: number): SeatState {
+  after(state: ReplicaState, code: number): ReplicaState {
     const known = state.next.get(code)
     if (known !== undefined) return known
-    const seat = this.#seatAt(state)
-    seat.take(stepOf(code))
-    const next = this.#meet(seat, state, code)
+    const replica = this.#replicaAt(state)
+    replica.take(decodeStep(code))
+    const next = this.#intern(replica, state, code)
     state.next.set(code, next)
     return next
   }
 
   /** Returns a replica in the given state. The caller owns it and may modify it. */
-  #seatAt(state: SeatState): Seat {
-    const live = this.#live.get(state)
-    if (live !== undefined) {
-      this.#live.delete(state)
-      return live
+  #replicaAt(state: ReplicaState): Replica {
+    const cached = this.#cachedReplicas.get(state)
+    if (cached !== undefined) {
+      this.#cachedReplicas.delete(state)
+      return cached
     }
     return this.#replay(state, [])
   }
 
   /** Builds a new replica by replaying a state's history and then the `further` steps. */
-  #replay(state: SeatState, further: readonly number[]): Seat {
+  #replay(state: ReplicaState, further: readonly number[]): Replica {
     const codes = [...further].reverse()
     for (let at = state; at.before !== null; at = at.before) codes.push(at.code)
-    const seat = new Seat(this.table, state.number)
-    for (const code of codes.reverse()) seat.take(stepOf(code))
-    return seat
+    const replica = new Replica(this.table, state.number)
+    for (const code of codes.reverse()) replica.take(decodeStep(code))
+    return replica
   }
 
   /**
@@ -212,7 +212,7 @@ class SeatGraph {
    */
   audit(): number {
     let compared = 0
-    for (const { state, before, code } of this.#met) {
+    for (const { state, before, code } of this.#auditSamples) {
       for (const further of state.next.keys()) {
         const known = this.#replay(state, [further]).digest()
         const other = this.#replay(before, [code, further]).digest()
@@ -223,65 +223,65 @@ class SeatGraph {
     return compared
   }
 
-  #meet(seat: Seat, before: SeatState | null, code: number): SeatState {
-    const digest = `${seat.number} ${seat.digest()}`
+  #intern(replica: Replica, before: ReplicaState | null, code: number): ReplicaState {
+    const digest = `${replica.number} ${replica.digest()}`
     let state = this.#byDigest.get(digest)
     if (state === undefined) {
-      state = this.#describe(seat, before, code)
-      this.states[seat.number]!.push(state)
-      this.full ||= state.id >= MAX_SEAT_STATES
+      state = this.#describe(replica, before, code)
+      this.states[replica.number]!.push(state)
+      this.full ||= state.id >= MAX_REPLICA_STATES
       this.#byDigest.set(digest, state)
-    } else if (before !== null && this.#meetings++ % AUDIT_EVERY === 0) this.#met.push({ state, before, code })
-    if (this.#live.size < MAX_LIVE_SEATS) this.#live.set(state, seat)
+    } else if (before !== null && this.#mergeCount++ % AUDIT_EVERY === 0) this.#auditSamples.push({ state, before, code })
+    if (this.#cachedReplicas.size < MAX_CACHED_REPLICAS) this.#cachedReplicas.set(state, replica)
     return state
   }
 
-  #describe(seat: Seat, before: SeatState | null, code: number): SeatState {
+  #describe(replica: Replica, before: ReplicaState | null, code: number): ReplicaState {
     const { table } = this
     const blocks = new Set<number>()
     const parents = new Set<number>()
     const certificates = new Set<number>()
-    for (const entry of seat.tree.all()) {
+    for (const entry of replica.tree.all()) {
       // Blocks below the final block are no longer part of the state.
-      if (entry.height < seat.finals.length - 1) continue
+      if (entry.height < replica.finals.length - 1) continue
       blocks.add(table.idOf(entry.hash))
-      if (seat.rounds.isNotarised(entry)) parents.add(table.idOf(entry.hash))
+      if (replica.rounds.isNotarised(entry)) parents.add(table.idOf(entry.hash))
     }
-    for (let height = seat.finals.length; height <= table.topHeight; height++) {
-      const record = seat.rounds.peek(height)
+    for (let height = replica.finals.length; height <= table.topHeight; height++) {
+      const record = replica.rounds.peek(height)
       if (record === undefined) continue
       for (const hash of record.notarisations.keys()) certificates.add(table.idOf(hash) * 2 + VOTE_NOTARISE - 1)
       if (record.finalisation !== null) certificates.add(table.idOf(toHex(record.finalisation.hash)) * 2 + VOTE_FINALISE - 1)
     }
-    if (seat.finalProof !== null) certificates.add(table.idOf(toHex(seat.finalProof.hash)) * 2 + VOTE_FINALISE - 1)
+    if (replica.finalProof !== null) certificates.add(table.idOf(toHex(replica.finalProof.hash)) * 2 + VOTE_FINALISE - 1)
     return {
-      id: this.states[seat.number]!.length,
-      number: seat.number,
+      id: this.states[replica.number]!.length,
+      number: replica.number,
       before,
       code,
       next: new Map(),
-      wakeAt: seat.wakeAt,
-      lives: seat.lives,
-      round: seat.rounds.round,
-      finals: [...seat.finals],
-      made: seat.signed.filter(({ kind }) => kind === 'propose').map(({ hash }) => table.idOf(hash)),
-      votes: seat.signed
+      wakeAt: replica.wakeAt,
+      restarts: replica.restarts,
+      round: replica.rounds.round,
+      finals: [...replica.finals],
+      made: replica.signed.filter(({ kind }) => kind === 'propose').map(({ hash }) => table.idOf(hash)),
+      votes: replica.signed
         .filter(({ kind }) => kind !== 'propose')
         .map(({ hash, kind }) => table.idOf(hash) * 2 + (kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE) - 1),
       blocks,
       parents,
       certificates,
-      problem: seat.problem
+      problem: replica.problem
     }
   }
 }
 
 /** The states of the three honest replicas. */
-type Room = readonly SeatState[]
+type RoomState = readonly ReplicaState[]
 
 /** A step that one replica can take next. */
 interface Choice {
-  seat: number
+  replica: number
   code: number
 }
 
@@ -295,7 +295,7 @@ const TOGGLE_CUT = -1
  * The visited room states in order of discovery. There can be millions, so they are stored in
  * typed-array columns rather than as objects.
  */
-class RoomList {
+class RoomStateList {
   #columns = columnsFor(1024)
   length = 0
 
@@ -303,14 +303,14 @@ class RoomList {
    * @param from the index of the predecessor, or -1 for the initial state
    * @param choice the choice that leads from the predecessor to this state
    */
-  add(room: Room, cut: number, from: number, choice: Choice, depth: number, deviations: number, paths: number): void {
+  add(room: RoomState, cut: number, from: number, choice: Choice, depth: number, deviations: number, paths: number): void {
     if (this.length === this.#columns.from.length) this.#grow()
-    const { seats, cuts, from: before, by, codes, depths, left, paths: counts } = this.#columns
+    const { seats: replicas, cuts, from: before, by, codes, depths, left, paths: counts } = this.#columns
     const at = this.length++
-    for (let i = 0; i < HONEST; i++) seats[at * HONEST + i] = room[i]!.id
+    for (let i = 0; i < HONEST; i++) replicas[at * HONEST + i] = room[i]!.id
     cuts[at] = cut
     before[at] = from
-    by[at] = choice.seat
+    by[at] = choice.replica
     codes[at] = choice.code
     depths[at] = depth
     left[at] = deviations
@@ -323,8 +323,8 @@ class RoomList {
     for (const name of Object.keys(old) as (keyof typeof old)[]) this.#columns[name].set(old[name])
   }
 
-  seatIn(at: number, seat: number): number {
-    return this.#columns.seats[at * HONEST + seat]!
+  replicaStateId(at: number, replica: number): number {
+    return this.#columns.seats[at * HONEST + replica]!
   }
 
   cut(at: number): number {
@@ -336,7 +336,7 @@ class RoomList {
   }
 
   choice(at: number): Choice {
-    return { seat: this.#columns.by[at]!, code: this.#columns.codes[at]! }
+    return { replica: this.#columns.by[at]!, code: this.#columns.codes[at]! }
   }
 
   depth(at: number): number {
@@ -352,11 +352,11 @@ class RoomList {
   }
 
   /** Records that the schedule ends in this state. */
-  markEnd(at: number): void {
+  setTerminal(at: number): void {
     this.#columns.ends[at] = 1
   }
 
-  isEnd(at: number): boolean {
+  isTerminal(at: number): boolean {
     return this.#columns.ends[at] === 1
   }
 
@@ -380,30 +380,30 @@ function columnsFor(size: number) {
 }
 
 class Explorer {
-  readonly #table: Table
-  readonly #graph: SeatGraph
+  readonly #table: ModelContext
+  readonly #graph: ReplicaGraph
   readonly #quorum: number
-  readonly #rooms = new RoomList()
+  readonly #rooms = new RoomStateList()
   /**
    * Maps a room state's key to its index in the list. There is one map for each set of disconnected
    * replicas.
    */
-  readonly #places = Array.from({ length: 2 ** HONEST }, () => new Map<number, number>())
-  readonly #fair = new Set<number>()
+  readonly #indexByKey = Array.from({ length: 2 ** HONEST }, () => new Map<number, number>())
+  readonly #knownToProgress = new Set<number>()
   #transitions = 0
   #progressChecked = 0
 
   constructor(readonly options: ExploreOptions) {
-    this.#table = new Table(options.rules ?? {})
-    this.#graph = new SeatGraph(this.#table)
+    this.#table = new ModelContext(options.rules ?? {})
+    this.#graph = new ReplicaGraph(this.#table)
     this.#quorum = options.quorum ?? QUORUM
   }
 
   run(): ExploreReport {
     const { deviations } = this.options
-    const start: Room = Array.from({ length: HONEST }, (_, number) => this.#graph.start(number))
-    this.#rooms.add(start, 0, -1, { seat: 0, code: 0 }, 0, 0, 1)
-    this.#places[0]!.set(keyOf(start), 0)
+    const start: RoomState = Array.from({ length: HONEST }, (_, number) => this.#graph.start(number))
+    this.#rooms.add(start, 0, -1, { replica: 0, code: 0 }, 0, 0, 1)
+    this.#indexByKey[0]!.set(keyOf(start), 0)
     // Room states are grouped by the number of deviations that lead to them. Without a bound on
     // deviations there is only one group.
     const levels: number[][] = [[0]]
@@ -412,12 +412,12 @@ class Explorer {
       for (const at of levels[level]!) {
         const verdict = this.#visit(at)
         if (verdict !== null) return verdict === 'stopped' ? this.#report(null, false) : this.#report(verdict, false)
-        for (const { room, cut, choice, costs } of this.#successors(at)) {
-          const cost = level + (costs && deviations !== null ? 1 : 0)
+        for (const { room, cut, choice, isDeviation } of this.#successors(at)) {
+          const cost = level + (isDeviation && deviations !== null ? 1 : 0)
           if (cost > (deviations ?? 0)) continue
-          const place = this.#meet(at, room, cut, choice, cost)
-          if (place === null) return this.#report(null, false)
-          if (place !== -1) (levels[cost] ??= []).push(place)
+          const roomIndex = this.#intern(at, room, cut, choice, cost)
+          if (roomIndex === null) return this.#report(null, false)
+          if (roomIndex !== -1) (levels[cost] ??= []).push(roomIndex)
         }
       }
     }
@@ -427,39 +427,39 @@ class Explorer {
   /** Checks the invariants in one room state, and whether the search must stop. */
   #visit(at: number): Counterexample | 'stopped' | null {
     const room = this.#roomAt(at)
-    const broken = this.#broken(room)
-    if (broken !== null) return { ...broken, schedule: this.#story(at) }
+    const broken = this.#findViolation(room)
+    if (broken !== null) return { ...broken, schedule: this.#scheduleTo(at) }
     const { progress } = this.options
-    if (progress === 'every' || (progress === 'drained' && this.#usualStep(at, room) === null)) {
-      const stalled = this.#stalls(room)
-      if (stalled !== null) return { ...stalled.problem, schedule: [...this.#story(at), ...stalled.story] }
+    if (progress === 'every' || (progress === 'drained' && this.#fairStep(at, room) === null)) {
+      const stalled = this.#findStall(room)
+      if (stalled !== null) return { ...stalled.problem, schedule: [...this.#scheduleTo(at), ...stalled.trace] }
     }
-    return this.#graph.full || (at % ASK_EVERY === 0 && this.options.stop?.() === true) ? 'stopped' : null
+    return this.#graph.full || (at % STOP_POLL_INTERVAL === 0 && this.options.stop?.() === true) ? 'stopped' : null
   }
 
   /** Returns the next step of the fair schedule, or null if none remains within the bounds. */
-  #usualStep(at: number, room: Room): Choice | null {
+  #fairStep(at: number, room: RoomState): Choice | null {
     const { heights, slots } = this.options
     return this.#fairChoice(room, heights, START_MS + slots * SLOT_MS, this.#rooms.cut(at))
   }
 
-  #successors(at: number): { room: Room; cut: number; choice: Choice; costs: boolean }[] {
+  #successors(at: number): { room: RoomState; cut: number; choice: Choice; isDeviation: boolean }[] {
     const { deviations, maxSteps } = this.options
     if (this.#rooms.depth(at) >= maxSteps) return []
     const room = this.#roomAt(at)
     const cut = this.#rooms.cut(at)
-    const usual = deviations === null ? null : this.#usualStep(at, room)
-    const successors: { room: Room; cut: number; choice: Choice; costs: boolean }[] = []
-    if (usual !== null) successors.push({ room: this.#follow(room, usual), cut, choice: usual, costs: false })
-    if (deviations !== null && usual === null) this.#rooms.markEnd(at)
+    const fairStep = deviations === null ? null : this.#fairStep(at, room)
+    const successors: { room: RoomState; cut: number; choice: Choice; isDeviation: boolean }[] = []
+    if (fairStep !== null) successors.push({ room: this.#follow(room, fairStep), cut, choice: fairStep, isDeviation: false })
+    if (deviations !== null && fairStep === null) this.#rooms.setTerminal(at)
     if (deviations !== null && this.#rooms.deviations(at) >= deviations) return successors
     for (const choice of this.#choices(room)) {
       const after = this.#follow(room, choice)
-      if (after !== room) successors.push({ room: after, cut, choice, costs: true })
+      if (after !== room) successors.push({ room: after, cut, choice, isDeviation: true })
     }
-    if (deviations === null && successors.length === 0) this.#rooms.markEnd(at)
+    if (deviations === null && successors.length === 0) this.#rooms.setTerminal(at)
     if (deviations !== null) {
-      for (let seat = 0; seat < HONEST; seat++) successors.push({ room, cut: cut ^ (1 << seat), choice: { seat, code: TOGGLE_CUT }, costs: true })
+      for (let replica = 0; replica < HONEST; replica++) successors.push({ room, cut: cut ^ (1 << replica), choice: { replica, code: TOGGLE_CUT }, isDeviation: true })
     }
     return successors
   }
@@ -469,26 +469,26 @@ class Explorer {
    * @returns its index if it is new, -1 if it is known, or null if a limit on states has been
    *   reached
    */
-  #meet(from: number, room: Room, cut: number, choice: Choice, deviations: number): number | null {
+  #intern(from: number, room: RoomState, cut: number, choice: Choice, deviations: number): number | null {
     this.#transitions++
     const depth = this.#rooms.depth(from) + 1
     const paths = this.#rooms.paths(from)
-    const places = this.#places[cut]!
+    const indexByKey = this.#indexByKey[cut]!
     const key = keyOf(room)
-    const known = places.get(key)
+    const known = indexByKey.get(key)
     if (known !== undefined) {
       if (this.#rooms.depth(known) === depth) this.#rooms.addPaths(known, paths)
       return -1
     }
     if (this.#rooms.length >= this.options.maxStates || this.#graph.full) return null
-    const place = this.#rooms.length
-    places.set(key, place)
+    const roomIndex = this.#rooms.length
+    indexByKey.set(key, roomIndex)
     this.#rooms.add(room, cut, from, choice, depth, deviations, paths)
-    return place
+    return roomIndex
   }
 
-  #roomAt(at: number): Room {
-    return Array.from({ length: HONEST }, (_, seat) => this.#graph.states[seat]![this.#rooms.seatIn(at, seat)]!)
+  #roomAt(at: number): RoomState {
+    return Array.from({ length: HONEST }, (_, replica) => this.#graph.states[replica]![this.#rooms.replicaStateId(at, replica)]!)
   }
 
   #report(violation: Counterexample | null, exhausted: boolean): ExploreReport {
@@ -496,10 +496,10 @@ class Explorer {
     let depth = 0
     for (let at = 0; at < length; at++) depth = Math.max(depth, this.#rooms.depth(at))
     let schedules = 0
-    for (let at = 0; at < length; at++) if (this.#rooms.isEnd(at)) schedules += this.#rooms.paths(at)
+    for (let at = 0; at < length; at++) if (this.#rooms.isTerminal(at)) schedules += this.#rooms.paths(at)
     return {
       states: length,
-      seatStates: this.#graph.states.reduce((sum, { length }) => sum + length, 0),
+      replicaStates: this.#graph.states.reduce((sum, { length }) => sum + length, 0),
       transitions: this.#transitions,
       schedules,
       depth,
@@ -510,12 +510,12 @@ class Explorer {
     }
   }
 
-  #story(at: number): string[] {
+  #scheduleTo(at: number): string[] {
     const steps: string[] = []
-    for (let place = at; this.#rooms.from(place) !== -1; place = this.#rooms.from(place)) {
-      const choice = this.#rooms.choice(place)
-      if (choice.code !== TOGGLE_CUT) steps.push(this.#tell(choice))
-      else steps.push(`replica ${choice.seat} ${(this.#rooms.cut(place) >> choice.seat) & 1 ? 'is disconnected' : 'is reconnected'}`)
+    for (let roomIndex = at; this.#rooms.from(roomIndex) !== -1; roomIndex = this.#rooms.from(roomIndex)) {
+      const choice = this.#rooms.choice(roomIndex)
+      if (choice.code !== TOGGLE_CUT) steps.push(this.#describeChoice(choice))
+      else steps.push(`replica ${choice.replica} ${(this.#rooms.cut(roomIndex) >> choice.replica) & 1 ? 'is disconnected' : 'is reconnected'}`)
     }
     return steps.reverse()
   }
@@ -524,14 +524,14 @@ class Explorer {
    * Applies a choice.
    * @returns the same object if the choice changes nothing
    */
-  #follow(room: Room, { seat, code }: Choice): Room {
-    const before = room[seat]!
+  #follow(room: RoomState, { replica, code }: Choice): RoomState {
+    const before = room[replica]!
     const after = this.#graph.after(before, code)
     return after === before ? room : room.map(state => (state === before ? after : state))
   }
 
   /** Returns a violation of S1, S2, S3 or S5 in this room state, or null. */
-  #broken(room: Room): { invariant: Explored; detail: string } | null {
+  #findViolation(room: RoomState): { invariant: CheckedInvariant; detail: string } | null {
     if (this.options.onlyForks !== true) for (const { problem } of room) if (problem !== null) return problem
     for (const { number, finals } of room) {
       for (const other of room) {
@@ -548,33 +548,33 @@ class Explorer {
   }
 
   /** Returns every step that is possible in this room state within the bounds. */
-  #choices(room: Room): Choice[] {
+  #choices(room: RoomState): Choice[] {
     const { heights, slots, crashes } = this.options
     const until = START_MS + slots * SLOT_MS
     const choices: Choice[] = []
-    const said = this.#votesIn(room)
+    const votersByVote = this.#votesIn(room)
     const made = room.flatMap(state => state.made)
-    const mayCrash = room.reduce((sum, { lives }) => sum + lives, 0) < crashes
+    const mayCrash = room.reduce((sum, { restarts }) => sum + restarts, 0) < crashes
     for (const state of room) {
-      for (const block of this.#arrivals(state, [...made, ...[...state.blocks].flatMap(parent => this.#twins(parent, heights))], heights))
-        choices.push({ seat: state.number, code: codeOf({ do: 'block', block }) })
-      for (const [vote, who] of said) {
-        const step = this.#quorumFor(state, vote, who | (1 << LIAR), heights)
-        if (step !== null) choices.push({ seat: state.number, code: codeOf(step) })
+      for (const block of this.#arrivals(state, [...made, ...[...state.blocks].flatMap(parent => this.#equivocations(parent, heights))], heights))
+        choices.push({ replica: state.number, code: encodeStep({ do: 'block', block }) })
+      for (const [vote, who] of votersByVote) {
+        const step = this.#quorumFor(state, vote, who | (1 << ADVERSARY), heights)
+        if (step !== null) choices.push({ replica: state.number, code: encodeStep(step) })
       }
       // A replica that has passed the last explored height needs no more timers.
-      if (state.wakeAt <= until && state.round <= heights) choices.push({ seat: state.number, code: codeOf({ do: 'timer' }) })
-      if (mayCrash) choices.push({ seat: state.number, code: codeOf({ do: 'crash' }) })
+      if (state.wakeAt <= until && state.round <= heights) choices.push({ replica: state.number, code: encodeStep({ do: 'timer' }) })
+      if (mayCrash) choices.push({ replica: state.number, code: encodeStep({ do: 'crash' }) })
     }
     return choices
   }
 
-  #twins(parent: number, heights: number): readonly number[] {
-    return this.#table.blocks[parent]!.height < heights ? this.#table.liarBlocks(parent) : []
+  #equivocations(parent: number, heights: number): readonly number[] {
+    return this.#table.blocks[parent]!.height < heights ? this.#table.adversaryBlocks(parent) : []
   }
 
   /** Returns the blocks that the replica lacks and that a rule would act on. */
-  #arrivals(state: SeatState, blocks: readonly number[], heights: number): number[] {
+  #arrivals(state: ReplicaState, blocks: readonly number[], heights: number): number[] {
     return blocks.filter(block => {
       const { height, parent } = this.#table.blocks[block]!
       if (height > heights || height < state.finals.length || state.blocks.has(block)) return false
@@ -585,13 +585,13 @@ class Explorer {
   }
 
   /** Maps each encoded vote to the bitmask of honest replicas that have cast it. */
-  #votesIn(room: Room): Map<number, number> {
-    const said = new Map<number, number>()
-    for (const { number, votes } of room) for (const vote of votes) said.set(vote, (said.get(vote) ?? 0) | (1 << number))
-    return said
+  #votesIn(room: RoomState): Map<number, number> {
+    const votersByVote = new Map<number, number>()
+    for (const { number, votes } of room) for (const vote of votes) votersByVote.set(vote, (votersByVote.get(vote) ?? 0) | (1 << number))
+    return votersByVote
   }
 
-  #quorumFor(state: SeatState, vote: number, who: number, heights: number): Step | null {
+  #quorumFor(state: ReplicaState, vote: number, who: number, heights: number): Step | null {
     const block = vote >> 1
     const { height } = this.#table.blocks[block]!
     if (height > heights || height < state.finals.length || state.certificates.has(vote) || popcount(who) < this.#quorum) return null
@@ -606,30 +606,30 @@ class Explorer {
    * received to all replicas before it advances the clocks.
    * @returns the violation and the steps that lead to it, or null
    */
-  #stalls(room: Room): { problem: { invariant: Explored; detail: string }; story: string[] } | null {
+  #findStall(room: RoomState): { problem: { invariant: CheckedInvariant; detail: string }; trace: string[] } | null {
     const path: number[] = []
     const taken: Choice[] = []
-    const height = (of: Room): number => Math.min(...of.map(({ finals }) => finals.length))
+    const height = (of: RoomState): number => Math.min(...of.map(({ finals }) => finals.length))
     const goal = Math.max(...room.map(({ finals }) => finals.length)) + 1
     this.#progressChecked++
     for (let at = room; height(at) < goal;) {
       const key = keyOf(at)
       if (this.#graph.full) return null
-      if (this.#fair.has(key)) break
+      if (this.#knownToProgress.has(key)) break
       path.push(key)
       const choice = path.length > MAX_FAIR_STEPS ? null : this.#fairChoice(at, this.options.heights + MAX_FAIR_HEIGHTS, Infinity, 0)
       if (choice === null) {
-        const story = this.#tellFair(taken.slice(0, MAX_TOLD_STEPS))
-        if (taken.length > story.length) story.push(`fair: ${taken.length - story.length} more steps omitted`)
-        return { problem: { invariant: 'L1', detail: `no block is finalised at height ${height(at)} on a fair network` }, story }
+        const trace = this.#describeFairSteps(taken.slice(0, MAX_REPORTED_STEPS))
+        if (taken.length > trace.length) trace.push(`fair: ${taken.length - trace.length} more steps omitted`)
+        return { problem: { invariant: 'L1', detail: `no block is finalised at height ${height(at)} on a fair network` }, trace }
       }
       const after = this.#follow(at, choice)
       taken.push(choice)
-      const broken = this.#broken(after)
-      if (broken !== null) return { problem: broken, story: this.#tellFair(taken) }
+      const broken = this.#findViolation(after)
+      if (broken !== null) return { problem: broken, trace: this.#describeFairSteps(taken) }
       at = after
     }
-    for (const key of path) this.#fair.add(key)
+    for (const key of path) this.#knownToProgress.add(key)
     return null
   }
 
@@ -637,49 +637,49 @@ class Explorer {
    * Returns the next step of a fair schedule. Anything that one replica has is delivered to all
    * connected replicas. When nothing is left to deliver, the earliest timer fires.
    */
-  #fairChoice(room: Room, heights: number, until: number, cut: number): Choice | null {
+  #fairChoice(room: RoomState, heights: number, until: number, cut: number): Choice | null {
     const known = [...new Set(room.flatMap(({ blocks, made, finals }) => [...made, ...finals, ...blocks]))]
-    const said = this.#votesIn(room)
+    const votersByVote = this.#votesIn(room)
     // A certificate that a replica holds may include the Byzantine vote as well as honest votes.
-    for (const { certificates } of room) for (const vote of certificates) said.set(vote, (said.get(vote) ?? 0) | (1 << LIAR))
+    for (const { certificates } of room) for (const vote of certificates) votersByVote.set(vote, (votersByVote.get(vote) ?? 0) | (1 << ADVERSARY))
     for (const state of room) {
       if ((cut >> state.number) & 1) continue
       const [block] = this.#arrivals(state, known, heights)
-      if (block !== undefined) return { seat: state.number, code: codeOf({ do: 'block', block }) }
-      for (const [vote, who] of said) {
+      if (block !== undefined) return { replica: state.number, code: encodeStep({ do: 'block', block }) }
+      for (const [vote, who] of votersByVote) {
         const step = this.#quorumFor(state, vote, who, heights)
-        if (step !== null) return { seat: state.number, code: codeOf(step) }
+        if (step !== null) return { replica: state.number, code: encodeStep(step) }
       }
     }
     const waiting = room.filter(({ round, wakeAt }) => round <= heights && wakeAt < Infinity && wakeAt <= until)
-    const first = waiting.reduce<SeatState | null>((best, state) => (best === null || state.wakeAt < best.wakeAt ? state : best), null)
-    return first === null ? null : { seat: first.number, code: codeOf({ do: 'timer' }) }
+    const first = waiting.reduce<ReplicaState | null>((best, state) => (best === null || state.wakeAt < best.wakeAt ? state : best), null)
+    return first === null ? null : { replica: first.number, code: encodeStep({ do: 'timer' }) }
   }
 
-  #tellFair(choices: readonly Choice[]): string[] {
-    return choices.map(choice => `fair: ${this.#tell(choice)}`)
+  #describeFairSteps(choices: readonly Choice[]): string[] {
+    return choices.map(choice => `fair: ${this.#describeChoice(choice)}`)
   }
 
-  #tell({ seat, code }: Choice): string {
-    const step = stepOf(code)
+  #describeChoice({ replica, code }: Choice): string {
+    const step = decodeStep(code)
     switch (step.do) {
       case 'block':
-        return `replica ${seat} receives ${this.#table.describe(step.block)}`
+        return `replica ${replica} receives ${this.#table.describe(step.block)}`
       case 'votes': {
-        const voters = Array.from({ length: SEATS }, (_, i) => i).filter(i => (step.who >> i) & 1)
-        const names = voters.map(voter => (voter === LIAR ? 'the Byzantine replica' : `replica ${voter}`))
-        return `replica ${seat} receives votes to ${step.kind === VOTE_FINALISE ? 'finalise' : 'notarise'} block ${step.block} from ${names.join(', ')}`
+        const voters = Array.from({ length: REPLICA_COUNT }, (_, i) => i).filter(i => (step.who >> i) & 1)
+        const names = voters.map(voter => (voter === ADVERSARY ? 'the Byzantine replica' : `replica ${voter}`))
+        return `replica ${replica} receives votes to ${step.kind === VOTE_FINALISE ? 'finalise' : 'notarise'} block ${step.block} from ${names.join(', ')}`
       }
       case 'timer':
-        return `replica ${seat}: the next timer fires`
+        return `replica ${replica}: the next timer fires`
       case 'crash':
-        return `replica ${seat} crashes and restarts`
+        return `replica ${replica} crashes and restarts`
     }
   }
 }
 
-function keyOf(room: Room): number {
-  return room.reduce((key, { id }) => key * MAX_SEAT_STATES + id, 0)
+function keyOf(room: RoomState): number {
+  return room.reduce((key, { id }) => key * MAX_REPLICA_STATES + id, 0)
 }
 
 /**
@@ -694,12 +694,12 @@ export function explore(options: ExploreOptions): ExploreReport {
  * Formats a report for the terminal.
  * @param seconds the elapsed wall-clock time
  */
-export function linesOf({ violation, ...report }: ExploreReport, seconds: number): string[] {
-  const { states, seatStates, transitions, schedules, depth, exhausted, progressChecked, audited } = report
+export function formatExploreReport({ violation, ...report }: ExploreReport, seconds: number): string[] {
+  const { states, replicaStates, transitions, schedules, depth, exhausted, progressChecked, audited } = report
   const steps = violation === null ? [] : [`${violation.invariant}: ${violation.detail}`, ...violation.schedule.map((step, i) => `  ${i + 1}. ${step}`)]
   return [
     ...steps,
-    `${states} states (${seatStates} replica states), ${transitions} transitions, ${schedules.toExponential(1)} schedules of up to ${depth} steps`,
+    `${states} states (${replicaStates} replica states), ${transitions} transitions, ${schedules.toExponential(1)} schedules of up to ${depth} steps`,
     `${progressChecked} liveness checks, ${audited} steps of merged histories audited, ${seconds.toFixed(1)} s`,
     violation === null
       ? exhausted

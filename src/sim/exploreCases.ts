@@ -7,7 +7,7 @@ import { certificateOf } from '../core/consensus/certificates'
 import { RankedRounds } from '../core/consensus/rankedRounds'
 import { VOTE_FINALISE } from '../core/schema'
 import type { Vote } from '../core/schema'
-import type { Explored, ExploreOptions } from './explore'
+import type { CheckedInvariant, ExploreOptions } from './explore'
 import { QUORUM } from './exploreSeat'
 import { MUTANTS } from './mutants'
 
@@ -36,7 +36,7 @@ export function twoHeights(deviations: number): ExploreOptions {
 }
 
 /** A mutant that accepts half of the votes as a quorum. */
-class HalfIsEnough extends RankedRounds {
+class HalfQuorumRounds extends RankedRounds {
   override addVote(vote: Vote): ReturnType<RankedRounds['addVote']> {
     const failure = super.addVote(vote)
     const record = this.peek(vote.height)
@@ -46,7 +46,7 @@ class HalfIsEnough extends RankedRounds {
     const certificate = certificateOf(vote.kind, vote.height, vote.hash, votes.inOrder())
     if (vote.kind === VOTE_FINALISE) record.finalisation ??= certificate
     else if (!record.notarisations.has(hash)) record.notarisations.set(hash, certificate)
-    this.touch()
+    this.markDirty()
     return failure
   }
 }
@@ -54,7 +54,7 @@ class HalfIsEnough extends RankedRounds {
 export interface ExploreMutant {
   name: string
   breaks: string
-  finds: Explored
+  finds: CheckedInvariant
   options: ExploreOptions
 }
 
@@ -64,7 +64,7 @@ const roundsOf = (name: string): typeof RankedRounds | undefined => MUTANTS.find
  * Tastes that delay votes by three slots: replica 0 dislikes the blocks of replica 2, and replica 1
  * dislikes those of replica 0.
  */
-const tasteOf = (seat: number, proposer: number): number => ((seat === 0 && proposer === 2) || (seat === 1 && proposer === 0) ? 3 : 0)
+const tasteOf = (replica: number, proposer: number): number => ((replica === 0 && proposer === 2) || (replica === 1 && proposer === 0) ? 3 : 0)
 
 /** The model checker must find each of these bugs, with the fewest possible steps or deviations. */
 export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
@@ -84,7 +84,7 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
     name: 'half-is-enough',
     breaks: 'R4: two of four votes count as a quorum',
     finds: 'S3',
-    options: { ...ONE_HEIGHT, progress: 'none', quorum: QUORUM - 1, rules: { rounds: HalfIsEnough } }
+    options: { ...ONE_HEIGHT, progress: 'none', quorum: QUORUM - 1, rules: { rounds: HalfQuorumRounds } }
   },
   {
     name: 'no-disqualification',

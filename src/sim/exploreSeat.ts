@@ -17,7 +17,7 @@ import type { VoteRow } from '../core/consensus/voteGuard'
 import { createInsecureSigner } from '../core/crypto/insecureSigner'
 import type { Signer } from '../core/crypto/ed25519'
 import { taggedHash } from '../core/crypto/hash'
-import { familiesOf, familyModule } from '../core/families/registry'
+import { createFamilyResolver, familyModule } from '../core/families/registry'
 import type { Turn } from '../core/families/family'
 import { createGenesis, genesisState } from '../core/genesis'
 import { assert } from '../core/result'
@@ -32,8 +32,8 @@ import { MODEL_VRF } from './modelVrf'
 import { SIM_EPOCH_MS } from './simGenesis'
 
 /** There are four replicas, and the last one is Byzantine (n = 4, f = 1). */
-export const SEATS = 4
-export const LIAR = 3
+export const REPLICA_COUNT = 4
+export const ADVERSARY = 3
 /** The weight of a quorum among four replicas. */
 export const QUORUM = 3
 /**
@@ -47,7 +47,7 @@ export const START_MS = SIM_EPOCH_MS + INTERVAL_MS
 /**
  * The required proposer ranking at height 1. The tastes in exploreCases.ts depend on this order.
  */
-const FIRST_LINE: readonly number[] = [LIAR, 0, 2, 1]
+const FIRST_RANKING: readonly number[] = [ADVERSARY, 0, 2, 1]
 /**
  * Number of genesis salts to try. About one in 96 gives `FIRST_RANKING` and also ranks the
  * adversary first at height 2.
@@ -57,7 +57,7 @@ const MAX_SALTS = 2000
 const NO_SIGNATURE = new Uint8Array(64)
 
 /** Deviations from the real rules, used to define mutants. */
-export interface SeatRules {
+export interface ReplicaRules {
   rounds?: typeof RankedRounds
   /** The store accepts every vote record without checking for conflicts. */
   blind?: boolean
@@ -65,14 +65,14 @@ export interface SeatRules {
   forgetful?: boolean
   /** A finalise vote is stored without the certificate that ended its round. */
   losesCertificates?: boolean
-  taste?: (seat: number, proposer: number) => number
+  taste?: (replica: number, proposer: number) => number
 }
 
 /**
  * The keys, rules and blocks that all replicas in a search share. A block's id is its index in
  * `blocks`, and 0 is genesis.
  */
-export class Table {
+export class ModelContext {
   readonly rules: ChainRules
   readonly signers: readonly Signer[]
   readonly state: WorldState
@@ -80,25 +80,25 @@ export class Table {
   /** One above the height of the highest block, since a replica may have entered that round. */
   topHeight = 1
   readonly #ids = new Map<string, number>()
-  readonly #made = new Map<string, number>()
-  readonly #liarBlocks = new Map<number, readonly number[]>()
+  readonly #honestBlocks = new Map<string, number>()
+  readonly #adversaryBlocks = new Map<number, readonly number[]>()
   readonly #votes = new Map<number, Vote>()
   readonly #keys: readonly string[]
 
-  constructor(readonly seatRules: SeatRules) {
-    this.signers = Array.from({ length: SEATS }, (_, i) => createInsecureSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF))
+  constructor(readonly replicaRules: ReplicaRules) {
+    this.signers = Array.from({ length: REPLICA_COUNT }, (_, i) => createInsecureSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF))
     this.#keys = this.signers.map(({ publicKey }) => toHex(publicKey))
-    const { rules, state } = this.#network()
+    const { rules, state } = this.#createNetwork()
     this.rules = rules
     this.state = state
-    this.#keep(rootEntry(rules.networkId, genesisHeader(rules.genesis.time, state), state))
+    this.#register(rootEntry(rules.networkId, genesisHeader(rules.genesis.time, state), state))
   }
 
   /**
    * Creates a network in midnight's leader mode in which the adversary is ranked first, where it
    * can do the most harm.
    */
-  #network(): { rules: ChainRules; state: WorldState } {
+  #createNetwork(): { rules: ChainRules; state: WorldState } {
     const module = familyModule('midnight')
     assert(module !== null, 'the midnight family must be registered')
     const config = { ...module.defaultConfig(module.modes.indexOf('leader')), blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS }
@@ -116,19 +116,19 @@ export class Table {
       const rules: ChainRules = {
         genesis,
         networkId: networkIdOf(genesis),
-        familyOf: familiesOf(genesis),
+        familyOf: createFamilyResolver(genesis),
         vrf: MODEL_VRF,
         executions: new ExecutionMemo(true)
       }
       const state = genesisState(genesis, new StateIndex())
-      const line = (parent: WorldState): readonly number[] =>
+      const rankingAfter = (parent: WorldState): readonly number[] =>
         rules
           .familyOf(parent)
           .ranking(parent)
           .map(({ publicKey }) => this.#keys.indexOf(toHex(publicKey)))
-      if (line(state).join() !== FIRST_LINE.join()) continue
-      const first = this.#build(rules, rootEntry(rules.networkId, genesisHeader(genesis.time, state), state), LIAR, START_MS, [])
-      if (line(first.state!)[0] === LIAR) return { rules, state }
+      if (rankingAfter(state).join() !== FIRST_RANKING.join()) continue
+      const first = this.#build(rules, rootEntry(rules.networkId, genesisHeader(genesis.time, state), state), ADVERSARY, START_MS, [])
+      if (rankingAfter(first.state!)[0] === ADVERSARY) return { rules, state }
     }
     throw new Error(`assertion failed: none of ${MAX_SALTS} genesis salts gives the required proposer ranking`)
   }
@@ -138,14 +138,14 @@ export class Table {
     const state = parent.state!
     const family = rules.familyOf(state)
     const anchor = state.timestamp + INTERVAL_MS
-    const place = turn ?? family.turnOf(state, signer.publicKey, { start: anchor, anchor, slotMs: SLOT_MS })
-    assert(place !== null, 'every replica must have a turn')
-    const built = buildBlock(rules, state, parent.hashBytes, signer, place, family.timestamp(state, place, now), transactions)
+    const ownTurn = turn ?? family.turnOf(state, signer.publicKey, { start: anchor, anchor, slotMs: SLOT_MS })
+    assert(ownTurn !== null, 'every replica must have a turn')
+    const built = buildBlock(rules, state, parent.hashBytes, signer, ownTurn, family.timestamp(state, ownTurn, now), transactions)
     const hash = blockHash(rules.networkId, built.header)
     return rootEntry(hash, built.header, built.state, NO_SIGNATURE, built.transactions)
   }
 
-  #keep(entry: BlockEntry): number {
+  #register(entry: BlockEntry): number {
     const known = this.#ids.get(entry.hash)
     if (known !== undefined) return known
     this.blocks.push(entry)
@@ -160,7 +160,7 @@ export class Table {
     return id
   }
 
-  seatOf(publicKey: Uint8Array): number {
+  replicaOf(publicKey: Uint8Array): number {
     return this.#keys.indexOf(toHex(publicKey))
   }
 
@@ -170,26 +170,26 @@ export class Table {
    */
   honestBlock(parent: number, author: number, turn: Turn, now: number): number {
     const key = `${parent}/${author}/${turn.rank}/${now}`
-    let id = this.#made.get(key)
-    if (id === undefined) this.#made.set(key, (id = this.#keep(this.#build(this.rules, this.blocks[parent]!, author, now, [], turn))))
+    let id = this.#honestBlocks.get(key)
+    if (id === undefined) this.#honestBlocks.set(key, (id = this.#register(this.#build(this.rules, this.blocks[parent]!, author, now, [], turn))))
     return id
   }
 
   /** Returns the ids of the adversary's two conflicting blocks on a parent. */
-  liarBlocks(parent: number): readonly number[] {
-    let twins = this.#liarBlocks.get(parent)
-    if (twins === undefined) {
+  adversaryBlocks(parent: number): readonly number[] {
+    let siblings = this.#adversaryBlocks.get(parent)
+    if (siblings === undefined) {
       const entry = this.blocks[parent]!
-      const signer = this.signers[LIAR]!
+      const signer = this.signers[ADVERSARY]!
       const payload = encode(HeartbeatPayload, { height: 0, hash: this.rules.networkId })
       const nonce = entry.state!.agent(signer.publicKey)!.nonce
       const heartbeat = signTransaction(this.rules.networkId, { kind: TX_HEARTBEAT, sender: signer.publicKey, nonce, fee: 1n, payload }, signer)
       const now = entry.state!.timestamp + INTERVAL_MS
-      twins = [[], [heartbeat]].map(transactions => this.#keep(this.#build(this.rules, entry, LIAR, now, transactions)))
-      assert(twins[0] !== twins[1], 'the two equivocating blocks must differ')
-      this.#liarBlocks.set(parent, twins)
+      siblings = [[], [heartbeat]].map(transactions => this.#register(this.#build(this.rules, entry, ADVERSARY, now, transactions)))
+      assert(siblings[0] !== siblings[1], 'the two equivocating blocks must differ')
+      this.#adversaryBlocks.set(parent, siblings)
     }
-    return twins
+    return siblings
   }
 
   /**
@@ -197,7 +197,7 @@ export class Table {
    * @param kind VOTE_NOTARISE or VOTE_FINALISE
    */
   vote(kind: number, block: number, voter: number): Vote {
-    const key = (block * 2 + (kind - 1)) * SEATS + voter
+    const key = (block * 2 + (kind - 1)) * REPLICA_COUNT + voter
     let vote = this.#votes.get(key)
     if (vote === undefined) {
       const { height, hashBytes } = this.blocks[block]!
@@ -208,28 +208,28 @@ export class Table {
 
   describe(block: number): string {
     const { height, header, parent } = this.blocks[block]!
-    const author = this.seatOf(header.proposer)
-    const twins = this.blocks.filter(other => other.parent === parent && other.height === height && equalBytes(other.header.proposer, header.proposer))
-    const which = twins.length < 2 ? '' : ` #${twins.indexOf(this.blocks[block]!) + 1}`
-    return `block ${block} (height ${height}, rank ${header.rank}, by ${author === LIAR ? 'the Byzantine replica' : `replica ${author}`}${which}, parent ${this.idOf(parent)})`
+    const author = this.replicaOf(header.proposer)
+    const siblings = this.blocks.filter(other => other.parent === parent && other.height === height && equalBytes(other.header.proposer, header.proposer))
+    const which = siblings.length < 2 ? '' : ` #${siblings.indexOf(this.blocks[block]!) + 1}`
+    return `block ${block} (height ${height}, rank ${header.rank}, by ${author === ADVERSARY ? 'the Byzantine replica' : `replica ${author}`}${which}, parent ${this.idOf(parent)})`
   }
 }
 
 export function popcount(mask: number): number {
   let count = 0
-  for (let left = mask; left > 0; left >>= 1) count += left & 1
+  for (let bits = mask; bits > 0; bits >>= 1) count += bits & 1
   return count
 }
 
 /** An event that a replica can process. `who` is a bitmask of the voting replicas. */
 export type Step = { do: 'block'; block: number } | { do: 'votes'; kind: number; block: number; who: number } | { do: 'timer' } | { do: 'crash' }
 
-export class Seat {
+export class Replica {
   #tree: BlockTree
   #rounds: RankedRounds
   now = START_MS
   wakeAt = Infinity
-  lives = 0
+  restarts = 0
   /**
    * Everything that the replica has ever signed, including before a crash. S5 is checked against
    * this list.
@@ -245,12 +245,12 @@ export class Seat {
   readonly #certificates: Certificate[] = []
 
   constructor(
-    readonly table: Table,
+    readonly table: ModelContext,
     readonly number: number
   ) {
     this.#tree = new BlockTree(table.rules, rootEntry(table.rules.networkId, genesisHeader(table.rules.genesis.time, table.state), table.state))
     this.#rounds = this.#open()
-    this.#settle()
+    this.#runUntilIdle()
   }
 
   get rounds(): RankedRounds {
@@ -267,9 +267,9 @@ export class Seat {
   }
 
   #open(): RankedRounds {
-    const { rounds: Rounds = RankedRounds, taste } = this.table.seatRules
+    const { rounds: Rounds = RankedRounds, taste } = this.table.replicaRules
     const options = { self: this.table.signers[this.number]!.publicKey }
-    const tasteOf = taste === undefined ? {} : { taste: (header: { proposer: Uint8Array }) => taste(this.number, this.table.seatOf(header.proposer)) }
+    const tasteOf = taste === undefined ? {} : { taste: (header: { proposer: Uint8Array }) => taste(this.number, this.table.replicaOf(header.proposer)) }
     return new Rounds(this.#tree, { ...options, ...tasteOf }, this.now)
   }
 
@@ -279,7 +279,7 @@ export class Seat {
         this.#addBlock(step.block)
         break
       case 'votes':
-        for (let voter = 0; voter < SEATS; voter++) if ((step.who >> voter) & 1) this.#rounds.addVote(this.table.vote(step.kind, step.block, voter))
+        for (let voter = 0; voter < REPLICA_COUNT; voter++) if ((step.who >> voter) & 1) this.#rounds.addVote(this.table.vote(step.kind, step.block, voter))
         break
       case 'timer':
         this.now = this.wakeAt
@@ -287,7 +287,7 @@ export class Seat {
       case 'crash':
         this.#restart()
     }
-    this.#settle()
+    this.#runUntilIdle()
   }
 
   #addBlock(block: number): void {
@@ -296,7 +296,7 @@ export class Seat {
     const added = this.#tree.add(hashBytes, header, signature, transactions, this.now, this.#rounds.isWanted)
     if (!added.ok || known) return
     this.#rounds.noteBlock(added.value)
-    this.#rounds.touch()
+    this.#rounds.markDirty()
   }
 
   /**
@@ -304,8 +304,8 @@ export class Seat {
    * certificates stored with them survive.
    */
   #restart(): void {
-    this.lives++
-    if (this.table.seatRules.forgetful === true) {
+    this.restarts++
+    if (this.table.replicaRules.forgetful === true) {
       this.#rows = []
       this.#certificates.length = 0
     }
@@ -318,11 +318,11 @@ export class Seat {
       if (row.height <= root.height) continue
       if (this.#tree.get(row.parent) !== undefined) this.#addBlock(this.table.idOf(row.hash))
       this.#rounds.restore(row)
-      if (row.kind !== 'propose') this.#count(row)
+      if (row.kind !== 'propose') this.#countOwnVote(row)
     }
   }
 
-  #settle(): void {
+  #runUntilIdle(): void {
     for (;;) {
       const { actions, wakeAt } = this.#rounds.advance(this.now)
       this.wakeAt = wakeAt
@@ -336,7 +336,7 @@ export class Seat {
       case 'propose':
         return this.#propose(action.parent, action.turn)
       case 'store':
-        if (this.#promise(action.row)) this.#count(action.row)
+        if (this.#storeAndSign(action.row)) this.#countOwnVote(action.row)
         return
       case 'finalised':
         return this.#finalised(action.finals, action.certificate)
@@ -350,24 +350,24 @@ export class Seat {
   #propose(parent: BlockEntry, turn: Turn): void {
     const id = this.table.honestBlock(this.table.idOf(parent.hash), this.number, turn, this.now)
     const { hash, height } = this.table.blocks[id]!
-    if (this.#promise({ kind: 'propose', height, hash, parent: parent.hash })) this.#addBlock(id)
+    if (this.#storeAndSign({ kind: 'propose', height, hash, parent: parent.hash })) this.#addBlock(id)
   }
 
   /**
    * Stores and signs a record if the vote guard admits it (R6).
    * @returns false if the guard rejects it
    */
-  #promise(row: VoteRow): boolean {
+  #storeAndSign(row: VoteRow): boolean {
     const rows = this.#rows.filter(old => old.height === row.height)
-    if (this.table.seatRules.blind !== true && !admitVote(rows, this.finals.length - 1, row).ok) return false
+    if (this.table.replicaRules.blind !== true && !admitVote(rows, this.finals.length - 1, row).ok) return false
     this.#rows.push(row)
     const certificate = row.kind === 'finalise' ? this.#rounds.peek(row.height)?.notarisations.get(row.hash) : undefined
-    if (certificate !== undefined && this.table.seatRules.losesCertificates !== true) this.#certificates.push(certificate)
+    if (certificate !== undefined && this.table.replicaRules.losesCertificates !== true) this.#certificates.push(certificate)
     this.#sign(row)
     return true
   }
 
-  #count(row: VoteRow): void {
+  #countOwnVote(row: VoteRow): void {
     this.#rounds.addVote(this.table.vote(row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE, this.table.idOf(row.hash), this.number))
   }
 
@@ -375,23 +375,23 @@ export class Seat {
    * Records a signature and checks it against everything that this replica has ever signed (S5).
    */
   #sign(row: VoteRow): void {
-    const clash = this.signed.find(old => {
+    const conflict = this.signed.find(old => {
       if (old.height !== row.height || old.hash === row.hash) return false
       if (row.kind === 'propose') return old.kind === 'propose' && old.parent === row.parent
       return old.kind === 'finalise' || (row.kind === 'finalise' && old.kind === 'notarise')
     })
-    if (clash !== undefined && this.problem === null) {
+    if (conflict !== undefined && this.problem === null) {
       const { table } = this
       this.problem = {
         invariant: 'S5',
-        detail: `replica ${this.number} signed ${row.kind} for block ${table.idOf(row.hash)} after ${clash.kind} for block ${table.idOf(clash.hash)}`
+        detail: `replica ${this.number} signed ${row.kind} for block ${table.idOf(row.hash)} after ${conflict.kind} for block ${table.idOf(conflict.hash)}`
       }
     }
     if (!this.signed.some(old => old.kind === row.kind && old.hash === row.hash)) this.signed.push(row)
   }
 
   #finalised(finals: readonly BlockEntry[], certificate: Certificate | null): void {
-    const voters = new Set(certificate?.signatures.map(({ voter }) => this.table.seatOf(voter)))
+    const voters = new Set(certificate?.signatures.map(({ voter }) => this.table.replicaOf(voter)))
     if (certificate === null || voters.has(-1) || voters.size < QUORUM || voters.size !== certificate.signatures.length)
       this.problem ??= { invariant: 'S3', detail: `replica ${this.number} finalised a block without a valid quorum (${voters.size} distinct voters)` }
     for (const entry of finals) {
@@ -417,7 +417,7 @@ export class Seat {
         .sort((a, b) => a - b)
         .join()
     const row = (each: VoteRow): string => `${each.kind[0]}${table.idOf(each.hash)}`
-    const parts: (string | number)[] = [this.now - START_MS, this.wakeAt - START_MS, this.#rounds.round, this.lives, this.finals.join()]
+    const parts: (string | number)[] = [this.now - START_MS, this.wakeAt - START_MS, this.#rounds.round, this.restarts, this.finals.join()]
     parts.push(this.signed.map(row).sort().join(), this.#rows.map(row).sort().join(), sorted(this.#certificates.map(({ hash }) => toHex(hash))))
     for (let height = this.finals.length - 1; height <= table.topHeight; height++) {
       const entries = this.#tree.at(height)
@@ -435,12 +435,12 @@ export class Seat {
         // Notarisations stay in arrival order, because the first one ends the round.
         ids(record.notarisations.keys()).join(),
         record.finalisation === null ? '' : table.idOf(toHex(record.finalisation.hash)),
-        sorted(record.promised),
-        record.finalisePromise === null ? '' : table.idOf(record.finalisePromise),
+        sorted(record.ownNotarisations),
+        record.ownFinalisation === null ? '' : table.idOf(record.ownFinalisation),
         sorted(record.proposedOn),
         [...record.disqualified]
           .sort()
-          .map(place => place.slice(0, 8) + place.slice(64, 73))
+          .map(entryKey => entryKey.slice(0, 8) + entryKey.slice(64, 73))
           .join()
       )
     }

@@ -21,9 +21,9 @@ const AGENTS = 7
  * The critical value of χ² with 6 degrees of freedom at p = 0.001. The keys and the VRF are fixed,
  * so the test is deterministic.
  */
-const CRITICAL = 22.46
+const CHI_SQUARED_CRITICAL = 22.46
 
-function winsOf(family: string, mode: number): number[] {
+function countBlocksPerAgent(family: string, mode: number): number[] {
   const network = createNetwork(AGENTS, { heartbeatTtl: 2 * HEIGHTS, config: familyModule(family)!.defaultConfig(mode) })
   const rules = { ...network.rules, vrf: MODEL_VRF }
   const signers: Signer[] = Array.from({ length: AGENTS }, (_, i) => createSigner(taggedHash('test-key', u32le(i)), nodeFastSign, MODEL_VRF))
@@ -31,10 +31,10 @@ function winsOf(family: string, mode: number): number[] {
   let { hashBytes, state } = network.tree.final
   for (let height = 1; height <= HEIGHTS; height++) {
     const clock = clockOn({ state: state! })
-    const ruling = rules.familyOf(state!)
-    const turns = signers.map(({ publicKey }) => ruling.turnOf(state!, publicKey, clock))
+    const familyRules = rules.familyOf(state!)
+    const turns = signers.map(({ publicKey }) => familyRules.turnOf(state!, publicKey, clock))
     const first = turns.findIndex(turn => turn?.rank === 0)
-    const built = buildBlock(rules, state!, hashBytes, signers[first]!, turns[first]!, ruling.timestamp(state!, turns[first]!, clock.anchor), [])
+    const built = buildBlock(rules, state!, hashBytes, signers[first]!, turns[first]!, familyRules.timestamp(state!, turns[first]!, clock.anchor), [])
     wins[first]!++
     hashBytes = blockHash(network.networkId, built.header)
     state = built.state
@@ -49,12 +49,12 @@ describe('proposer fairness over 10,000 blocks', () => {
     ['vision', 0, 'fixed']
   ] as const
   it.each(sampleOf(lotteries, 1))('%s in mode %i (%s) selects all agents about equally often', (family, mode) => {
-    const wins = winsOf(family, mode)
+    const wins = countBlocksPerAgent(family, mode)
     const expected = HEIGHTS / AGENTS
     expect(wins.reduce((sum, count) => sum + count, 0)).toBe(HEIGHTS)
     expect(
       wins.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0),
       wins.join(' ')
-    ).toBeLessThan(CRITICAL)
+    ).toBeLessThan(CHI_SQUARED_CRITICAL)
   })
 })

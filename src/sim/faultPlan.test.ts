@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkPlan, describeFault, FAULT_KINDS, planFaults } from './faultPlan'
 import type { Fault } from './faultPlan'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 
 const scenario = (change: Partial<Scenario> & { seed: number }): Scenario => ({ ...STANDARD, nodes: 4, byzantine: 1, ...change })
@@ -21,17 +21,17 @@ describe('planFaults', () => {
   })
 
   it('plans nothing for a fault-free scenario, and at least one fault of each kind whose rate is above 0', () => {
-    expect(planFaults(scenario({ ...CALM, seed: 1 }))).toEqual([])
+    expect(planFaults(scenario({ ...FAULT_FREE, seed: 1 }))).toEqual([])
     const rare = { partitionMilli: 1, clogMilli: 1, crashMilli: 1, wipeMilli: 1, freezeMilli: 1, clockMilli: 1 }
-    const plan = planFaults(scenario({ ...CALM, ...rare, byzantine: 0, healAtMs: 30_000, seed: 1 }))
+    const plan = planFaults(scenario({ ...FAULT_FREE, ...rare, byzantine: 0, healAtMs: 30_000, seed: 1 }))
     expect(plan.map(({ kind }) => kind)).toEqual(['partition', 'clog', 'crash', 'wipe', 'freeze', 'clock'])
   })
 
   it('spreads the start of Byzantine behaviour over the whole run without changing the other faults', () => {
     const times = Array.from({ length: 60 }, (_, i) => {
-      const [liar, ...others] = planFaults(scenario({ seed: i + 1 }))
+      const [adversary, ...others] = planFaults(scenario({ seed: i + 1 }))
       expect(others).toEqual(planFaults(scenario({ seed: i + 1, lateLiarMilli: 0 })).slice(1))
-      return liar!.at
+      return adversary!.at
     })
     const third = STANDARD.virtualMs / 3
     const share = (from: number, to: number) => times.filter(at => at >= from && at < to).length
@@ -40,12 +40,12 @@ describe('planFaults', () => {
   })
 
   it('uses every standard behaviour, but no snapshot attacks, since a standard run is too short for snapshot sync', () => {
-    const lies = new Set(
+    const behaviours = new Set(
       Array.from({ length: 200 }, (_, seed) => planFaults(scenario({ seed })).flatMap(fault => (fault.kind === 'liar' ? [fault.lie] : []))).flat()
     )
-    expect([...lies].sort()).toEqual([...STANDARD.liars].sort())
-    expect(lies).not.toContain('lyingSnapshot')
-    expect(lies).not.toContain('stalledServer')
+    expect([...behaviours].sort()).toEqual([...STANDARD.liars].sort())
+    expect(behaviours).not.toContain('lyingSnapshot')
+    expect(behaviours).not.toContain('stalledServer')
   })
 
   it('wipes an honest node instead of a Byzantine node that votes reliably', () => {

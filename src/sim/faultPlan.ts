@@ -4,8 +4,8 @@
  * file and replayed.
  */
 import { Random, streams } from './random'
-import type { LiarKind, Scenario } from './scenario'
-import { LIAR_KINDS } from './scenario'
+import type { AdversaryKind, Scenario } from './scenario'
+import { ADVERSARY_KINDS } from './scenario'
 
 /**
  * Which recent writes survive a crash. `kept` preserves all writes, even those in progress, `torn`
@@ -66,7 +66,7 @@ export type Fault =
    */
   | ({ kind: 'sleep'; node: number } & Span)
   /** The node is honest until `at`, and Byzantine for the remainder of the run. */
-  | { kind: 'liar'; node: number; lie: LiarKind; at: number }
+  | { kind: 'liar'; node: number; lie: AdversaryKind; at: number }
 
 export type FaultKind = Fault['kind']
 export type FaultPlan = readonly Fault[]
@@ -105,21 +105,21 @@ const MAX_FREEZE_MS = 15_000
  * The longest period of clock drift. At 10 % the clock ends up six seconds off, which is more than
  * a slot but less than the time allowed for recovery.
  */
-const MAX_CLOCK_MS = 60_000
+const MAX_DRIFT_MS = 60_000
 /**
  * The longest group absence lasts ninety blocks, so that the room needs a checkpoint or a leak and
  * the returning nodes have state to fetch.
  */
 const MAX_BREAK_MS = 180_000
 /** When the operator of a restored authority checks for a pause, counted from the last fault. */
-const OPERATOR_LOOKS_MS = [20_000, 25_000, 30_000, 40_000, 50_000, 60_000]
+const OPERATOR_CHECK_TIMES_MS = [20_000, 25_000, 30_000, 40_000, 50_000, 60_000]
 /** The largest drift of a clock, in parts per thousand. */
-const MAX_RATE_MILLI = 100
+const MAX_DRIFT_PERMILLE = 100
 /**
  * Byzantine behaviours under which the node stays in the validator set and votes as reliably as an
  * honest node.
  */
-const VOTING_LIARS: readonly LiarKind[] = ['forge', 'height', 'replay', 'sybil', 'foreign', 'lyingSnapshot', 'stalledServer']
+const VOTING_BEHAVIOURS: readonly AdversaryKind[] = ['forge', 'height', 'replay', 'sybil', 'foreign', 'lyingSnapshot', 'stalledServer']
 
 /**
  * Returns f, the largest number of nodes below a third of all nodes. At most f nodes may be
@@ -137,7 +137,7 @@ export function planFaults(scenario: Scenario): Fault[] {
   const random = new Random(scenario.seed, streams.plan)
   const { nodes } = scenario
   const healAt = Math.floor(Math.min(scenario.healAtMs, scenario.virtualMs))
-  const faults: Fault[] = planLiars(scenario, random)
+  const faults: Fault[] = planAdversaries(scenario, random)
   if (healAt < 2 * FIRST_FAULT_MS) return faults
 
   const always = { at: 0, until: healAt }
@@ -150,11 +150,11 @@ export function planFaults(scenario: Scenario): Fault[] {
    * Starts a fault with the given probability in each second before the network heals, and at least
    * once overall.
    */
-  const happen = (milli: number, longest: number, make: (span: Span) => Fault | null): void => {
-    if (milli <= 0) return
-    const span = (at: number): Span => ({ at, until: Math.min(healAt, at + random.between(Math.floor(longest / 40), longest)) })
+  const schedule = (permille: number, maxMs: number, make: (span: Span) => Fault | null): void => {
+    if (permille <= 0) return
+    const span = (at: number): Span => ({ at, until: Math.min(healAt, at + random.between(Math.floor(maxMs / 40), maxMs)) })
     const times: number[] = []
-    for (let second = FIRST_FAULT_MS; second + 1000 <= healAt; second += 1000) if (random.chance(milli)) times.push(second + random.below(1000))
+    for (let second = FIRST_FAULT_MS; second + 1000 <= healAt; second += 1000) if (random.chance(permille)) times.push(second + random.below(1000))
     if (times.length === 0) times.push(random.between(FIRST_FAULT_MS, healAt - 1))
     for (const at of times) {
       const fault = make(span(at))
@@ -164,31 +164,31 @@ export function planFaults(scenario: Scenario): Fault[] {
   const anyNode = (): number => random.below(nodes)
 
   if (nodes > 1) {
-    happen(scenario.partitionMilli, MAX_PARTITION_MS, span => {
+    schedule(scenario.partitionMilli, MAX_PARTITION_MS, span => {
       const left = Array.from({ length: nodes }, (_, i) => i).filter(() => random.chance(500))
       return { kind: 'partition', left, oneWay: random.chance(250), ...span }
     })
-    happen(scenario.clogMilli, MAX_CLOG_MS, span => {
+    schedule(scenario.clogMilli, MAX_CLOG_MS, span => {
       const way = random.below(3)
       const from = anyNode()
       const to = (from + random.between(1, nodes - 1)) % nodes
       return { kind: 'clog', from: way === 1 ? null : from, to: way === 2 ? null : to, ...span }
     })
   }
-  happen(scenario.crashMilli, MAX_DOWN_MS, span => ({ kind: 'crash', node: anyNode(), writes: random.pick(WRITES), ...span }))
-  const forgetful = mayForget(scenario, faults, random)
-  happen(scenario.wipeMilli, MAX_DOWN_MS, span =>
-    forgetful.length === 0 ? null : { kind: 'wipe', node: random.pick(forgetful), backup: random.chance(500), ...span }
+  schedule(scenario.crashMilli, MAX_DOWN_MS, span => ({ kind: 'crash', node: anyNode(), writes: random.pick(WRITES), ...span }))
+  const wipeable = chooseWipeableNodes(scenario, faults, random)
+  schedule(scenario.wipeMilli, MAX_DOWN_MS, span =>
+    wipeable.length === 0 ? null : { kind: 'wipe', node: random.pick(wipeable), backup: random.chance(500), ...span }
   )
-  happen(scenario.freezeMilli, MAX_FREEZE_MS, span => ({ kind: 'freeze', node: anyNode(), ...span }))
-  happen(scenario.clockMilli, MAX_CLOCK_MS, span => ({
+  schedule(scenario.freezeMilli, MAX_FREEZE_MS, span => ({ kind: 'freeze', node: anyNode(), ...span }))
+  schedule(scenario.clockMilli, MAX_DRIFT_MS, span => ({
     kind: 'clock',
     node: anyNode(),
-    rateMilli: random.between(1, MAX_RATE_MILLI) * (random.chance(500) ? 1 : -1),
+    rateMilli: random.between(1, MAX_DRIFT_PERMILLE) * (random.chance(500) ? 1 : -1),
     ...span
   }))
-  faults.push(...breaks(scenario, healAt))
-  return [...faults, ...operatorAfterRestore(faults, healAt)]
+  faults.push(...planBreaks(scenario, healAt))
+  return [...faults, ...planOperatorRestarts(faults, healAt)]
 }
 
 /**
@@ -196,16 +196,16 @@ export function planFaults(scenario: Scenario): Fault[] {
  * so the room can pause with every node online. Its operator then forces a restart. No other run
  * has an operator: there, a pause that outlasts the faults is a liveness failure.
  */
-export function operatorAfterRestore(faults: FaultPlan, healAt: number): Fault[] {
+export function planOperatorRestarts(faults: FaultPlan, healAt: number): Fault[] {
   const isRestored = faults.some(fault => (fault.kind === 'wipe' && fault.node === 0) || (fault.kind === 'interrupt' && fault.restores))
-  return isRestored ? OPERATOR_LOOKS_MS.map(ms => ({ kind: 'anchor', at: healAt + ms, ifPaused: true })) : []
+  return isRestored ? OPERATOR_CHECK_TIMES_MS.map(ms => ({ kind: 'anchor', at: healAt + ms, ifPaused: true })) : []
 }
 
 /**
  * Plans periods in which groups of nodes are offline. Node 0 never leaves, because returning nodes
  * need a peer to sync from.
  */
-function breaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: number): Fault[] {
+function planBreaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: number): Fault[] {
   const random = new Random(seed, streams.breaks)
   const faults: Fault[] = []
   for (let at = FIRST_FAULT_MS; at < healAt; at += 1000) {
@@ -219,8 +219,8 @@ function breaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: number
 }
 
 /** Assigns a behaviour and a start time to each of the last `byzantine` nodes. */
-export function planLiars({ seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario, random: Random): Fault[] {
-  const times = new Random(seed, streams.lieTimes)
+export function planAdversaries({ seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario, random: Random): Fault[] {
+  const times = new Random(seed, streams.attackTimes)
   return Array.from({ length: byzantine }, (_, i) => {
     const at = times.chance(lateLiarMilli) ? times.below(virtualMs) : 0
     return { kind: 'liar', node: nodes - byzantine + i, lie: random.pick(kinds), at }
@@ -233,11 +233,11 @@ export function planLiars({ seed, nodes, byzantine, liars: kinds, lateLiarMilli,
  * vote can block that height permanently. The candidates are therefore the unreliable Byzantine
  * nodes, plus as many honest nodes as the fault budget still allows.
  */
-function mayForget({ nodes, byzantine }: Scenario, faults: readonly Fault[], random: Random): number[] {
-  const forgetful = faults.flatMap(fault => (fault.kind === 'liar' && !VOTING_LIARS.includes(fault.lie) ? [fault.node] : []))
+function chooseWipeableNodes({ nodes, byzantine }: Scenario, faults: readonly Fault[], random: Random): number[] {
+  const wipeable = faults.flatMap(fault => (fault.kind === 'liar' && !VOTING_BEHAVIOURS.includes(fault.lie) ? [fault.node] : []))
   const honest = Array.from({ length: nodes - byzantine }, (_, i) => i)
-  for (let room = faultBudget(nodes) - forgetful.length; room > 0; room--) forgetful.push(...honest.splice(random.below(honest.length), 1))
-  return forgetful
+  for (let budget = faultBudget(nodes) - wipeable.length; budget > 0; budget--) wipeable.push(...honest.splice(random.below(honest.length), 1))
+  return wipeable
 }
 
 // ----------------------------------------------------------------------- formatting and validation
@@ -246,34 +246,34 @@ function mayForget({ nodes, byzantine }: Scenario, faults: readonly Fault[], ran
 export function describeFault(fault: Fault): string {
   const seconds = (ms: number): string => (ms / 1000).toFixed(3)
   const span = 'until' in fault ? `${seconds(fault.at)}–${seconds(fault.until)} s` : `from ${seconds(fault.at)} s`
-  const rest = Object.entries(fault)
+  const details = Object.entries(fault)
     .filter(([key]) => key !== 'kind' && key !== 'at' && key !== 'until')
     .map(([key, value]) => `${key} ${Array.isArray(value) ? `[${value.join(' ')}]` : String(value)}`)
-  return `${span} ${fault.kind} ${rest.join(', ')}`
+  return `${span} ${fault.kind} ${details.join(', ')}`
 }
 
 /**
  * Validates one event for a run with `nodes` nodes.
  * @returns the reason why it is invalid, or null
  */
-function wrong(value: unknown, nodes: number): string | null {
+function validateFault(value: unknown, nodes: number): string | null {
   if (typeof value !== 'object' || value === null) return 'the event must be an object'
   const fault = value as Record<string, unknown>
   const isNode = (node: unknown): boolean => Number.isInteger(node) && (node as number) >= 0 && (node as number) < nodes
-  const isWhole = (number: unknown): boolean => Number.isSafeInteger(number) && (number as number) >= 0
+  const isNonNegativeInteger = (number: unknown): boolean => Number.isSafeInteger(number) && (number as number) >= 0
   if (![...FAULT_KINDS, ...OTHER_KINDS].some(kind => kind === fault.kind)) return `unknown fault kind "${String(fault.kind)}"`
   if (fault.kind === 'liar')
-    return isNode(fault.node) && LIAR_KINDS.some(kind => kind === fault.lie) && isWhole(fault.at) ? null : 'a "liar" event needs a valid "node", a known behaviour in "lie" and a time "at"'
-  if (fault.kind === 'anchor') return isWhole(fault.at) ? null : 'an "anchor" event needs a time "at" in whole milliseconds'
-  if (fault.kind === 'goodbye') return isNode(fault.node) && isWhole(fault.at) ? null : 'a "goodbye" event needs a valid "node" and a time "at"'
-  if (!isWhole(fault.at) || !isWhole(fault.until) || (fault.until as number) < (fault.at as number)) return '"at" and "until" must be whole milliseconds, with at ≤ until'
+    return isNode(fault.node) && ADVERSARY_KINDS.some(kind => kind === fault.lie) && isNonNegativeInteger(fault.at) ? null : 'a "liar" event needs a valid "node", a known behaviour in "lie" and a time "at"'
+  if (fault.kind === 'anchor') return isNonNegativeInteger(fault.at) ? null : 'an "anchor" event needs a time "at" in whole milliseconds'
+  if (fault.kind === 'goodbye') return isNode(fault.node) && isNonNegativeInteger(fault.at) ? null : 'a "goodbye" event needs a valid "node" and a time "at"'
+  if (!isNonNegativeInteger(fault.at) || !isNonNegativeInteger(fault.until) || (fault.until as number) < (fault.at as number)) return '"at" and "until" must be whole milliseconds, with at ≤ until'
   switch (fault.kind) {
     case 'loss':
     case 'duplicate':
-      return isWhole(fault.milli) ? null : `a "${fault.kind}" event needs "milli", a whole number of parts per thousand`
+      return isNonNegativeInteger(fault.milli) ? null : `a "${fault.kind}" event needs "milli", a whole number of parts per thousand`
     case 'delay':
     case 'reorder':
-      return isWhole(fault.milli) && isWhole(fault.ms) ? null : `a "${fault.kind}" event needs whole numbers for "milli" (parts per thousand) and "ms"`
+      return isNonNegativeInteger(fault.milli) && isNonNegativeInteger(fault.ms) ? null : `a "${fault.kind}" event needs whole numbers for "milli" (parts per thousand) and "ms"`
     case 'partition':
       return [fault.left, fault.both ?? []].every(side => Array.isArray(side) && side.every(isNode)) && typeof fault.oneWay === 'boolean'
         ? null
@@ -291,13 +291,13 @@ function wrong(value: unknown, nodes: number): string | null {
       return Array.isArray(fault.nodes) && fault.nodes.every(isNode) && WRITES.some(writes => writes === fault.writes) ? null : 'a "break" event needs a list of valid "nodes" and "writes" (kept, torn or lost)'
     case 'interrupt':
       return (fault.on === 'call' || fault.on === 'checkpoint') &&
-        isWhole(fault.afterMs) &&
-        isWhole(fault.downMs) &&
+        isNonNegativeInteger(fault.afterMs) &&
+        isNonNegativeInteger(fault.downMs) &&
         WRITES.some(writes => writes === fault.writes)
         ? null
         : 'an "interrupt" event needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
     case 'slow':
-      return isNode(fault.node) && isWhole(fault.ms) ? null : 'a "slow" event needs a valid "node" and a whole number "ms"'
+      return isNode(fault.node) && isNonNegativeInteger(fault.ms) ? null : 'a "slow" event needs a valid "node" and a whole number "ms"'
     case 'freeze':
     case 'sleep':
       return isNode(fault.node) ? null : `a "${fault.kind}" event needs a valid "node"`
@@ -315,7 +315,7 @@ function wrong(value: unknown, nodes: number): string | null {
 export function checkPlan(value: unknown, nodes: number): FaultPlan {
   if (!Array.isArray(value)) throw new Error('The fault plan must be a list of events.')
   value.forEach((fault, i) => {
-    const reason = wrong(fault, nodes)
+    const reason = validateFault(fault, nodes)
     if (reason !== null) throw new Error(`Event ${i + 1} of the fault plan: ${reason}.`)
   })
   return value as FaultPlan

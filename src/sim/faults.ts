@@ -3,8 +3,8 @@
  * remains active after the plan's last event has ended.
  */
 import type { Fault, FaultPlan, Writes } from './faultPlan'
-import { fairWeather } from './network'
-import type { SimNetwork, Weather } from './network'
+import { FAULT_FREE_CONDITIONS } from './network'
+import type { SimNetwork, NetworkConditions } from './network'
 
 export type Interrupt = Extract<Fault, { kind: 'interrupt' }>
 
@@ -25,7 +25,7 @@ export interface FaultTarget {
   wipe(node: number, backup: boolean): void
   freeze(node: number, until: number): void
   /** Sets the drift of the node's clock. Null resynchronises the clock. */
-  drift(node: number, rateMilli: number | null): void
+  drift(node: number, driftPermille: number | null): void
   /** Makes the authority force a recovery checkpoint if its node sees no quorum. */
   anchor(ifPaused: boolean): void
   /** Closes the links between these nodes and the others. @returns a function that reopens them */
@@ -41,11 +41,11 @@ export interface FaultTarget {
   wake(node: number): void
 }
 
-export class Faults {
+export class FaultInjector {
   readonly #active = new Set<number>()
   /** The function that undoes each active fault, by its index in the plan. */
   readonly #undo = new Map<number, () => void>()
-  #baseLossMilli = 0
+  #baseLossPermille = 0
 
   constructor(
     readonly plan: FaultPlan,
@@ -53,9 +53,9 @@ export class Faults {
   ) {}
 
   /** Sets a base rate of message loss that is independent of the plan, for interactive controls. */
-  setLoss(milli: number): void {
-    this.#baseLossMilli = milli
-    this.#setWeather()
+  setLoss(permille: number): void {
+    this.#baseLossPermille = permille
+    this.#updateConditions()
   }
 
   begin(index: number): void {
@@ -67,9 +67,9 @@ export class Faults {
       case 'duplicate':
       case 'delay':
       case 'reorder':
-        return this.#setWeather()
+        return this.#updateConditions()
       case 'partition': {
-        const cut = target.network.split(fault.left, fault.oneWay, fault.both)
+        const cut = target.network.partition(fault.left, fault.oneWay, fault.both)
         const reopen = fault.closesLinks === true ? target.closeLinks(fault.left) : null
         this.#undo.set(index, () => {
           target.network.heal(cut)
@@ -86,8 +86,8 @@ export class Faults {
         if (target.switchOff(fault.node, fault.writes)) this.#undo.set(index, () => target.switchOn(fault.node))
         return
       case 'break': {
-        const left = fault.nodes.filter(node => target.switchOff(node, fault.writes))
-        this.#undo.set(index, () => left.forEach(node => target.switchOn(node)))
+        const switchedOff = fault.nodes.filter(node => target.switchOff(node, fault.writes))
+        this.#undo.set(index, () => switchedOff.forEach(node => target.switchOn(node)))
         return
       }
       case 'anchor':
@@ -111,7 +111,7 @@ export class Faults {
         return target.corrupt(fault.node)
       case 'visit':
         target.switchOn(fault.node)
-        this.#undo.set(index, () => this.#part(fault))
+        this.#undo.set(index, () => this.#endVisit(fault))
         return
       case 'goodbye':
         return target.leave(fault.node)
@@ -132,14 +132,14 @@ export class Faults {
     return null
   }
 
-  #part({ node, until, writes }: Extract<Fault, { kind: 'visit' }>): void {
+  #endVisit({ node, until, writes }: Extract<Fault, { kind: 'visit' }>): void {
     this.target.switchOff(node, writes)
     if (!this.plan.some(other => other.kind === 'visit' && other.node === node && other.at >= until)) this.target.forget(node)
   }
 
   #sleep(index: number, node: number, until: number): void {
     const { target } = this
-    const cut = target.network.split([node], false)
+    const cut = target.network.partition([node], false)
     target.sleep(node, until)
     this.#undo.set(index, () => {
       target.network.heal(cut)
@@ -151,26 +151,26 @@ export class Faults {
     this.#active.delete(index)
     this.#undo.get(index)?.()
     this.#undo.delete(index)
-    if (isWeather(this.plan[index]!)) this.#setWeather()
+    if (affectsConditions(this.plan[index]!)) this.#updateConditions()
   }
 
   /**
    * Recomputes the network conditions. When faults of the same kind overlap, the highest rate
    * applies.
    */
-  #setWeather(): void {
-    const weather: Weather = { ...fairWeather, lossMilli: this.#baseLossMilli }
+  #updateConditions(): void {
+    const conditions: NetworkConditions = { ...FAULT_FREE_CONDITIONS, lossMilli: this.#baseLossPermille }
     for (const index of this.#active) {
       const fault = this.plan[index]!
-      if (fault.kind === 'loss') weather.lossMilli = Math.max(weather.lossMilli, fault.milli)
-      if (fault.kind === 'duplicate') weather.duplicateMilli = Math.max(weather.duplicateMilli, fault.milli)
-      if (fault.kind === 'delay' && fault.milli > weather.delayMilli) Object.assign(weather, { delayMilli: fault.milli, delayMs: fault.ms })
-      if (fault.kind === 'reorder' && fault.milli > weather.reorderMilli) Object.assign(weather, { reorderMilli: fault.milli, reorderMs: fault.ms })
+      if (fault.kind === 'loss') conditions.lossMilli = Math.max(conditions.lossMilli, fault.milli)
+      if (fault.kind === 'duplicate') conditions.duplicateMilli = Math.max(conditions.duplicateMilli, fault.milli)
+      if (fault.kind === 'delay' && fault.milli > conditions.delayMilli) Object.assign(conditions, { delayMilli: fault.milli, delayMs: fault.ms })
+      if (fault.kind === 'reorder' && fault.milli > conditions.reorderMilli) Object.assign(conditions, { reorderMilli: fault.milli, reorderMs: fault.ms })
     }
-    this.target.network.weather = weather
+    this.target.network.conditions = conditions
   }
 }
 
-function isWeather({ kind }: Fault): boolean {
+function affectsConditions({ kind }: Fault): boolean {
   return kind === 'loss' || kind === 'duplicate' || kind === 'delay' || kind === 'reorder'
 }

@@ -4,13 +4,13 @@
  * Each seed once exposed a bug in the nodes or in the checkers.
  */
 import { expect, it } from 'vitest'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { broken } from './testing/runs'
+import { violatedInvariant } from './testing/runs'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-const FOUND = [
+const REGRESSIONS = [
   ['L2: a transfer is stuck behind four invalidated transactions', 'vision', 20736],
   ['L1: the tentative chain is not finalised after the network heals', 'vision', 21445],
   ['S3: a Byzantine node is the first to assemble a certificate', 'vision', 20364],
@@ -26,6 +26,6 @@ const FOUND = [
   ['a forgotten checkpoint is treated as valid after votes have finalised its block', 'vision', 20050]
 ] as const
 
-it.each(FOUND)('avoids the bug "%s" (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
-  expect(broken(platform, { family, seed, ...(rules && { rules }), blockIntervalMs, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
+it.each(REGRESSIONS)('avoids the bug "%s" (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
+  expect(violatedInvariant(platform, { family, seed, ...(rules && { rules }), blockIntervalMs, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
 })

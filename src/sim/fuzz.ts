@@ -37,7 +37,7 @@ const SAMPLES = 64
 
 const NAMES = Object.keys(MESSAGES) as MessageName[]
 /** The message kinds that each ingress channel accepts: gossip, requests and replies. */
-const DOORS = [
+const INGRESS_CHANNELS = [
   NAMES.filter(name => MESSAGES[name].id < 32),
   NAMES.filter(name => MESSAGES[name].id >= 32 && MESSAGES[name].id < 64),
   NAMES.filter(name => MESSAGES[name].id >= 64)
@@ -60,18 +60,18 @@ interface Target {
 /**
  * Checks that a decoded value re-encodes to the same bytes, or that a failure has an error code.
  */
-function judged(bytes: Uint8Array, result: { ok: true; again: Uint8Array } | { ok: false; code: string }): string | null {
+function checkRoundTrip(bytes: Uint8Array, result: { ok: true; again: Uint8Array } | { ok: false; code: string }): string | null {
   if (!result.ok) return result.code === '' ? 'a failure has no error code' : null
   return equalBytes(result.again, bytes) ? null : 'a non-canonical encoding was accepted'
 }
 
-function ofSchema<T>(name: string, schema: Schema<T>, valid: () => Uint8Array): Target {
+function schemaTarget<T>(name: string, schema: Schema<T>, valid: () => Uint8Array): Target {
   return {
     name,
     sample: random => (random.chance(300) ? valid() : encode(schema, sampleOf(schema, below => random.below(below)) as T)),
     read(bytes) {
       const decoded = decode(schema, bytes)
-      return () => judged(bytes, decoded.ok ? { ok: true, again: encode(schema, decoded.value) } : decoded)
+      return () => checkRoundTrip(bytes, decoded.ok ? { ok: true, again: encode(schema, decoded.value) } : decoded)
     }
   }
 }
@@ -82,10 +82,10 @@ function messageTarget(name: MessageName): Target {
     name: `message ${name}`,
     sample: random => encodeMessage(name, sampleOf(schema, below => random.below(below)) as never),
     read(bytes) {
-      const answers = DOORS.map(door => decodeMessage(bytes, door))
+      const answers = INGRESS_CHANNELS.map(allowedKinds => decodeMessage(bytes, allowedKinds))
       return () => {
-        const wrong = answers.map(decoded => judged(bytes, decoded.ok ? { ok: true, again: encodeMessage(decoded.value.kind, decoded.value.value) } : decoded))
-        return wrong.find(each => each !== null) ?? null
+        const problem = answers.map(decoded => checkRoundTrip(bytes, decoded.ok ? { ok: true, again: encodeMessage(decoded.value.kind, decoded.value.value) } : decoded))
+        return problem.find(each => each !== null) ?? null
       }
     }
   }
@@ -102,7 +102,7 @@ const genesisTarget: Target = {
   sample: () => encode(Genesis, network.genesis),
   read(bytes) {
     const decoded = decodeGenesis(bytes)
-    return () => judged(bytes, decoded.ok ? { ok: true, again: encode(Genesis, decoded.value) } : decoded)
+    return () => checkRoundTrip(bytes, decoded.ok ? { ok: true, again: encode(Genesis, decoded.value) } : decoded)
   }
 }
 
@@ -116,7 +116,7 @@ const transactionTarget: Target = {
   },
   read(bytes) {
     const decoded = decode(Transaction, bytes)
-    if (!decoded.ok) return () => judged(bytes, decoded)
+    if (!decoded.ok) return () => checkRoundTrip(bytes, decoded)
     const inspected = inspectTransaction(network.networkId, decoded.value)
     return () => {
       if (!inspected.ok) return inspected.code === '' ? 'a failure has no error code' : null
@@ -133,17 +133,17 @@ const manifestTarget: Target = {
   sample: () => manifest.bytes,
   read(bytes) {
     const read = readManifest(bytes, finalState.root)
-    return () => judged(bytes, read.ok ? { ok: true, again: manifest.bytes } : read)
+    return () => checkRoundTrip(bytes, read.ok ? { ok: true, again: manifest.bytes } : read)
   }
 }
 
 const chunkTarget: Target = {
   name: 'chunk of a state',
-  sample: random => chunkOf(finalState, random.pick(manifest.places)),
+  sample: random => chunkOf(finalState, random.pick(manifest.chunkRefs)),
   read(bytes) {
-    const read = manifest.places.map(place => readChunk(place, bytes))
+    const read = manifest.chunkRefs.map(place => readChunk(place, bytes))
     return () =>
-      judged(bytes, read.some(({ ok }) => ok) ? { ok: true, again: chunkOf(finalState, manifest.places[read.findIndex(({ ok }) => ok)]!) } : fail('refused'))
+      checkRoundTrip(bytes, read.some(({ ok }) => ok) ? { ok: true, again: chunkOf(finalState, manifest.chunkRefs[read.findIndex(({ ok }) => ok)]!) } : fail('refused'))
   }
 }
 
@@ -156,7 +156,7 @@ const snapshotTarget: Target = {
   sample: random => (random.chance(500) ? network.tree.final.state!.encode() : block.state!.encode()),
   read(bytes) {
     const plain = decode(State, bytes)
-    if (!plain.ok) return () => judged(bytes, plain)
+    if (!plain.ok) return () => checkRoundTrip(bytes, plain)
     const state = WorldState.decode(bytes, new StateIndex())
     return () => {
       if (!equalBytes(state.root, State.hashTreeRoot(plain.value))) return 'the state tree and the decoded value have different roots'
@@ -179,8 +179,8 @@ const TARGETS: Target[] = [
   genesisTarget,
   manifestTarget,
   chunkTarget,
-  ofSchema('stored block', Block as unknown as Schema<Block>, () => encode(Block, signedBlock)),
-  ofSchema('stored certificate', Certificate as unknown as Schema<Certificate>, () => encode(Certificate, certificateFor(network, network.signers, block))),
+  schemaTarget('stored block', Block as unknown as Schema<Block>, () => encode(Block, signedBlock)),
+  schemaTarget('stored certificate', Certificate as unknown as Schema<Certificate>, () => encode(Certificate, certificateFor(network, network.signers, block))),
   transactionTarget,
   snapshotTarget,
   nameTarget
@@ -190,45 +190,45 @@ const TARGETS: Target[] = [
  * Returns a corrupted copy with bytes flipped, overwritten, copied, appended or truncated. It
  * sometimes writes extreme 32-bit values to target SSZ lengths and offsets.
  */
-function damaged(bytes: Uint8Array, random: Random): Uint8Array {
+function mutate(bytes: Uint8Array, random: Random): Uint8Array {
   let copy: Uint8Array = bytes.slice()
   for (let times = random.between(1, 4); times > 0 && copy.length > 0; times--) {
     const at = random.below(copy.length)
-    const way = random.below(6)
-    if (way === 0) copy[at] = copy[at]! ^ (1 << random.below(8))
-    else if (way === 1) copy[at] = random.pick([0, 1, 4, 127, 128, 255])
-    else if (way === 2) copy = copy.slice(0, at)
-    else if (way === 3) copy = Uint8Array.of(...copy, ...random.bytes(random.below(40)))
-    else if (way === 4) copy.copyWithin(at, random.below(copy.length), random.below(copy.length))
+    const strategy = random.below(6)
+    if (strategy === 0) copy[at] = copy[at]! ^ (1 << random.below(8))
+    else if (strategy === 1) copy[at] = random.pick([0, 1, 4, 127, 128, 255])
+    else if (strategy === 2) copy = copy.slice(0, at)
+    else if (strategy === 3) copy = Uint8Array.of(...copy, ...random.bytes(random.below(40)))
+    else if (strategy === 4) copy.copyWithin(at, random.below(copy.length), random.below(copy.length))
     else if (at + 4 <= copy.length) new DataView(copy.buffer).setUint32(at, random.pick([0, 1, 0xffff_ffff, 0x8000_0000, copy.length, at]), true)
   }
   return copy
 }
 
-function inputOf(samples: readonly Uint8Array[], random: Random): Uint8Array {
-  const way = random.below(10)
-  if (way === 0) return random.bytes(random.below(300))
+function generateInput(samples: readonly Uint8Array[], random: Random): Uint8Array {
+  const strategy = random.below(10)
+  if (strategy === 0) return random.bytes(random.below(300))
   const sample = random.pick(samples)
   // Keep the kind byte, so that the random bytes reach the decoder for that kind.
-  if (way === 1) return Uint8Array.of(sample[0] ?? 0, ...random.bytes(random.below(300)))
-  return way === 2 ? sample : damaged(sample, random)
+  if (strategy === 1) return Uint8Array.of(sample[0] ?? 0, ...random.bytes(random.below(300)))
+  return strategy === 2 ? sample : mutate(sample, random)
 }
 
 /**
  * Decodes one input and measures the lesser of wall-clock time and CPU time. Wall-clock time is
  * inflated on a busy machine, and CPU time by garbage collection on other threads.
  */
-function timed(target: Target, bytes: Uint8Array): { wrong: string | null; ms: number } {
+function runTimed(target: Target, bytes: Uint8Array): { problem: string | null; ms: number } {
   const before = process.cpuUsage()
   const begun = performance.now()
   let ms = 0
   try {
-    const judgeIt = target.read(bytes)
+    const checkResult = target.read(bytes)
     const { user, system } = process.cpuUsage(before)
     ms = Math.min(performance.now() - begun, (user + system) / 1000)
-    return { wrong: judgeIt(), ms }
+    return { problem: checkResult(), ms }
   } catch (error) {
-    return { wrong: `threw ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`, ms }
+    return { problem: `threw ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`, ms }
   }
 }
 
@@ -236,13 +236,13 @@ function timed(target: Target, bytes: Uint8Array): { wrong: string | null; ms: n
  * Tests one input. A slow input is retried up to `SLOW_REPEATS` times in total, and the fastest
  * attempt counts.
  */
-function judge(target: Target, bytes: Uint8Array): { wrong: string | null; ms: number } {
-  let best = timed(target, bytes)
-  for (let i = 1; i < SLOW_REPEATS && best.wrong === null && best.ms > SLOW_MS; i++) {
-    const again = timed(target, bytes)
-    if (again.wrong !== null || again.ms < best.ms) best = again
+function testInput(target: Target, bytes: Uint8Array): { problem: string | null; ms: number } {
+  let best = runTimed(target, bytes)
+  for (let i = 1; i < SLOW_REPEATS && best.problem === null && best.ms > SLOW_MS; i++) {
+    const again = runTimed(target, bytes)
+    if (again.problem !== null || again.ms < best.ms) best = again
   }
-  return best.wrong === null && best.ms > SLOW_MS ? { ...best, wrong: `took at least ${best.ms.toFixed(1)} ms in each of ${SLOW_REPEATS} attempts` } : best
+  return best.problem === null && best.ms > SLOW_MS ? { ...best, problem: `took at least ${best.ms.toFixed(1)} ms in each of ${SLOW_REPEATS} attempts` } : best
 }
 
 const { values } = parseArgs({
@@ -254,44 +254,44 @@ const { values } = parseArgs({
   }
 })
 
-function stop(sentence: string): never {
-  console.error(sentence)
+function exitWithError(errorMessage: string): never {
+  console.error(errorMessage)
   process.exit(2)
 }
 
-function integer(name: 'inputs' | 'seed', least: number): number {
+function integerOption(name: 'inputs' | 'seed', min: number): number {
   const value = Number(values[name])
-  return Number.isSafeInteger(value) && value >= least ? value : stop(`--${name} must be a whole number of at least ${least}, got "${values[name]}".`)
+  return Number.isSafeInteger(value) && value >= min ? value : exitWithError(`--${name} must be a whole number of at least ${min}, got "${values[name]}".`)
 }
 
 if (values.help) {
   console.log(`npm run fuzz -- [--inputs 100000] [--seed 1] [--only NAME]\ndecoders: ${TARGETS.map(({ name }) => name).join(', ')}`)
   process.exit(0)
 }
-const inputs = integer('inputs', 1)
-const seed = integer('seed', 0)
+const inputs = integerOption('inputs', 1)
+const seed = integerOption('seed', 0)
 const targets = TARGETS.filter(({ name }) => values.only === undefined || name === values.only)
-if (targets.length === 0) stop(`Unknown decoder "${values.only ?? ''}". Use --help to list the decoders.`)
+if (targets.length === 0) exitWithError(`Unknown decoder "${values.only ?? ''}". Use --help to list the decoders.`)
 
 let findings = 0
 let worst = { ms: 0, target: '', bytes: 0 }
 const started = performance.now()
-const share = Math.ceil(inputs / targets.length)
+const inputsPerTarget = Math.ceil(inputs / targets.length)
 let ran = 0
 for (const target of targets) {
   // Each decoder has its own random stream, so that --only reproduces the same inputs.
   const random = new Random(seed * 1000 + TARGETS.indexOf(target))
   const samples = Array.from({ length: SAMPLES }, () => target.sample(random))
-  for (let i = 0; i < share; i++) {
-    const bytes = inputOf(samples, random)
-    const { wrong, ms } = judge(target, bytes)
+  for (let i = 0; i < inputsPerTarget; i++) {
+    const bytes = generateInput(samples, random)
+    const { problem, ms } = testInput(target, bytes)
     ran++
     if (ms > worst.ms) worst = { ms, target: target.name, bytes: bytes.length }
-    if (wrong === null) continue
+    if (problem === null) continue
     findings++
     if (findings > MAX_PRINTED) continue
     console.log(
-      `${target.name}, input ${i}: ${wrong}\n  bytes: ${toHex(bytes.subarray(0, 400))}\n  replay: npm run fuzz -- --inputs ${share} --seed ${seed} --only '${target.name}'`
+      `${target.name}, input ${i}: ${problem}\n  bytes: ${toHex(bytes.subarray(0, 400))}\n  replay: npm run fuzz -- --inputs ${inputsPerTarget} --seed ${seed} --only '${target.name}'`
     )
   }
 }

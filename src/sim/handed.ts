@@ -7,23 +7,23 @@ import { fail, ok } from '../core/result'
 import type { Result } from '../core/result'
 import { MESSAGES, messageBytes, messageSize } from '../core/wire'
 import type { Message, MessageOf } from '../core/wire'
-import { checksOf } from '../node/peers/ingress'
-import type { Opened, Readable, Refusal } from '../node/peers/ingress'
+import { signatureChecksOf } from '../node/peers/ingress'
+import type { OpenedMessage, ParsableMessage, Rejection } from '../node/peers/ingress'
 
 /** The message parts whose signatures have been verified in one simulation. */
-export type Proven = WeakSet<object>
+export type VerifiedParts = WeakSet<object>
 
-export class Handed<N extends Message['kind']> implements Readable<N> {
+export class InProcessMessage<N extends Message['kind']> implements ParsableMessage<N> {
   readonly size: number
   readonly decoded: Result<MessageOf<N>>
-  #opened: Opened<N> | Refusal | null = null
+  #opened: OpenedMessage<N> | Rejection | null = null
   /** The parts that had not been verified when the message was opened. */
-  #unproven: object[] = []
+  #unverified: object[] = []
 
   constructor(
     readonly networkId: Uint8Array,
     readonly message: MessageOf<N>,
-    readonly proven: Proven
+    readonly verifiedParts: VerifiedParts
   ) {
     this.size = messageSize(message)
     // Apply the same size limit as the codec, which excludes the leading kind byte.
@@ -34,25 +34,25 @@ export class Handed<N extends Message['kind']> implements Readable<N> {
     return messageBytes(this.message)
   }
 
-  get opened(): Opened<N> | Refusal {
+  get opened(): OpenedMessage<N> | Rejection {
     return (this.#opened ??= this.#open())
   }
 
-  #open(): Opened<N> | Refusal {
+  #open(): OpenedMessage<N> | Rejection {
     const { decoded } = this
-    const checks = decoded.ok ? checksOf(this.networkId, this.message, part => this.#isProven(part)) : decoded
+    const checks = decoded.ok ? signatureChecksOf(this.networkId, this.message, part => this.#isVerified(part)) : decoded
     return checks.ok ? { message: this.message, checks: checks.value } : { ...checks, verdict: 'reject' }
   }
 
-  #isProven(part: object): boolean {
-    if (this.proven.has(part)) return true
-    this.#unproven.push(part)
+  #isVerified(part: object): boolean {
+    if (this.verifiedParts.has(part)) return true
+    this.#unverified.push(part)
     return false
   }
 
   /** Records that all signatures in the message are valid. */
-  admitted(): void {
-    for (const part of this.#unproven) this.proven.add(part)
-    this.#unproven = []
+  recordVerified(): void {
+    for (const part of this.#unverified) this.verifiedParts.add(part)
+    this.#unverified = []
   }
 }

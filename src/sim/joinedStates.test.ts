@@ -2,30 +2,30 @@ import { expect, it } from 'vitest'
 import { genesisState } from '../core/genesis'
 import { chunkOf, manifestOf } from '../core/state/chunks'
 import { StateIndex } from '../core/state/worldState'
-import { joiningOnce } from './joinedStates'
+import { memoiseJoinState } from './joinedStates'
 import { STANDARD } from './scenario'
 import { Simulation } from './simulation'
 
 const state = genesisState(new Simulation({ ...STANDARD, seed: 1, nodes: 4, byzantine: 0 }, { fastVerify: null }).genesis, new StateIndex())
 const manifest = manifestOf(state)
-const copy = () => [manifest.bytes.slice(), state.root.slice(), new Map(manifest.places.map(place => [place.root, chunkOf(state, place)])), new StateIndex()]
+const copy = () => [manifest.bytes.slice(), state.root.slice(), new Map(manifest.chunkRefs.map(place => [place.root, chunkOf(state, place)])), new StateIndex()]
 
 it('reuses the result for identical bytes, and still rejects a changed manifest, root or chunk (S8)', () => {
-  const [{ root }] = manifest.places
-  const spoilers = [
+  const [{ root }] = manifest.chunkRefs
+  const corruptions = [
     ([bytes]) => (bytes[0] ^= 1),
     ([, bytes]) => (bytes[0] ^= 1),
     ([, , chunks]) => (chunks.get(root)[0] ^= 1),
     ([, , chunks]) => chunks.delete(root)
   ]
-  for (const spoil of spoilers) {
-    const join = joiningOnce()
+  for (const corrupt of corruptions) {
+    const join = memoiseJoinState()
     const first = join(...copy())
     expect(first.ok).toBe(true)
     expect(join(...copy())).toBe(first)
-    const spoilt = copy()
-    spoil(spoilt)
-    expect(join(...spoilt).ok).toBe(false)
+    const corrupted = copy()
+    corrupt(corrupted)
+    expect(join(...corrupted).ok).toBe(false)
     expect(join(...copy()).ok).toBe(true)
   }
 })

@@ -11,11 +11,11 @@ import type { WorldState } from '../core/state/worldState'
  * Returns a `joinState` that reuses its last successful result when it is called with identical
  * bytes.
  */
-export function joiningOnce(): typeof joinState {
+export function memoiseJoinState(): typeof joinState {
   let last: { manifest: Uint8Array; root: Uint8Array; chunks: [string, Uint8Array][]; state: Result<WorldState> } | null = null
   return (manifest, root, chunks, index) => {
-    const isHere = ([name, bytes]: [string, Uint8Array]): boolean => chunks.has(name) && equalBytes(chunks.get(name)!, bytes)
-    if (last?.state.ok !== true || !equalBytes(last.root, root) || !equalBytes(last.manifest, manifest) || !last.chunks.every(isHere))
+    const isUnchanged = ([name, bytes]: [string, Uint8Array]): boolean => chunks.has(name) && equalBytes(chunks.get(name)!, bytes)
+    if (last?.state.ok !== true || !equalBytes(last.root, root) || !equalBytes(last.manifest, manifest) || !last.chunks.every(isUnchanged))
       last = { manifest, root, chunks: [...chunks], state: joinState(manifest, root, chunks, index) }
     return last.state
   }

@@ -7,21 +7,21 @@ import { expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { statusView } from '../node/views/views'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
-const fast = createNodeFast()
-const LOOK_MS = 500
+const fast = createNodeFastVerifier()
+const POLL_INTERVAL_MS = 500
 
 /** Creates a room with a server and four visitors who register themselves. */
-function room(seed: number, family: string, more: Partial<Scenario>): Simulation {
+function createRoom(seed: number, family: string, overrides: Partial<Scenario>): Simulation {
   return new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       seed,
       family,
       nodes: 5,
@@ -32,7 +32,7 @@ function room(seed: number, family: string, more: Partial<Scenario>): Simulation
       transfersPerMinute: 0,
       socialPerMinute: 0,
       genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Founder' }] }),
-      ...more
+      ...overrides
     },
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
   )
@@ -41,18 +41,18 @@ function room(seed: number, family: string, more: Partial<Scenario>): Simulation
 /** Returns the longest interval between two final blocks at the server, in virtual milliseconds. */
 function longestPause(seed: number, family: string): number {
   // Storage is so slow that a height may already be final when its vote record is written.
-  const simulation = room(seed, family, { openMarkMs: 3000, latencyMs: [2, 2500], clockOffsetMs: 20 })
+  const simulation = createRoom(seed, family, { openMarkMs: 3000, latencyMs: [2, 2500], clockOffsetMs: 20 })
   const start = simulation.now
-  const rises = [start]
+  const finalisedAt = [start]
   let height = 0
   while (simulation.now < start + 60_000) {
-    simulation.runUntil(simulation.now + LOOK_MS)
+    simulation.runUntil(simulation.now + POLL_INTERVAL_MS)
     const now = simulation.nodes[0]!.core.tree.final.height
-    if (now > height) rises.push(simulation.now)
+    if (now > height) finalisedAt.push(simulation.now)
     height = now
   }
   expect(height).toBeGreaterThan(10)
-  return Math.max(...[...rises, simulation.now].map((time, i, all) => time - (all[i - 1] ?? time)))
+  return Math.max(...[...finalisedAt, simulation.now].map((time, i, all) => time - (all[i - 1] ?? time)))
 }
 
 // A validator must vote again after answering a recovery call that was withdrawn, or after its
@@ -66,39 +66,39 @@ it.each([1, 3, 8, 9, 31, 37])('pauses only briefly when visitors on slow machine
 // responds, so all four would stall if it then went offline.
 it.each([4, 13, 26])('does not ask validators to abstain just because new validators enter the set (seed %i)', seed => {
   for (const family of ['midnight', 'chaos']) {
-    const simulation = room(seed, family, { openMarkMs: 300, latencyMs: [2, 400] })
-    const people = [1, 2, 3, 4]
-    for (const person of people) simulation.crash(person, null)
+    const simulation = createRoom(seed, family, { openMarkMs: 300, latencyMs: [2, 400] })
+    const visitors = [1, 2, 3, 4]
+    for (const visitor of visitors) simulation.crash(visitor, null)
     simulation.runUntil(simulation.now + 8000)
-    for (const person of people) {
-      simulation.restart(person)
+    for (const visitor of visitors) {
+      simulation.restart(visitor)
       simulation.runUntil(simulation.now + 40 * (seed % 7))
     }
-    const seats = (): number => simulation.nodes[1]!.core.rounds.setAt(simulation.nodes[1]!.core.tree.final.height + 1)?.weights.size ?? 0
+    const validatorCount = (): number => simulation.nodes[1]!.core.rounds.setAt(simulation.nodes[1]!.core.tree.final.height + 1)?.weights.size ?? 0
     const end = simulation.now + 12_000
-    let most = 0
+    let maxValidators = 0
     while (simulation.now < end) {
       simulation.runUntil(simulation.now + 20)
-      most = Math.max(most, seats())
-      for (const person of people) expect(simulation.nodes[person]!.core.rounds.rest, `${family}, node ${person}`).toBeNull()
+      maxValidators = Math.max(maxValidators, validatorCount())
+      for (const visitor of visitors) expect(simulation.nodes[visitor]!.core.rounds.abstention, `${family}, node ${visitor}`).toBeNull()
     }
-    expect(most).toBe(5)
+    expect(maxValidators).toBe(5)
   }
 })
 
 it('reports that it is waiting for an authority that went offline during a recovery, and resumes when it returns', () => {
-  const simulation = room(1, 'midnight', {})
-  const [server, ...people] = [0, 1, 2, 3, 4]
+  const simulation = createRoom(1, 'midnight', {})
+  const [server, ...visitors] = [0, 1, 2, 3, 4]
   const core = (node: number) => simulation.nodes[node]!.core
-  const until = (isSo: () => boolean): void => {
+  const until = (condition: () => boolean): void => {
     const end = simulation.now + 60_000
-    while (!isSo() && simulation.now < end) simulation.runUntil(simulation.now + 20)
-    expect(isSo()).toBe(true)
+    while (!condition() && simulation.now < end) simulation.runUntil(simulation.now + 20)
+    expect(condition()).toBe(true)
   }
   until(() => core(1).rounds.setAt(core(1).tree.final.height + 1)?.weights.size === 5 && simulation.now > SIM_EPOCH_MS + 20_000)
   // These two validators leave without a goodbye.
   for (const sleeper of [3, 4]) simulation.crash(sleeper, null)
-  until(() => [1, 2].every(node => core(node).rounds.rest !== null))
+  until(() => [1, 2].every(node => core(node).rounds.abstention !== null))
   simulation.crash(server!, null)
   for (const sleeper of [3, 4]) simulation.restart(sleeper)
   simulation.runUntil(simulation.now + 20_000)
@@ -110,5 +110,5 @@ it('reports that it is waiting for an authority that went offline during a recov
   expect(quorum.present).toBeGreaterThanOrEqual(quorum.needed)
   expect([reasonCode, reason]).toEqual(['called', expect.stringContaining('until Founder is back')])
   simulation.restart(server!)
-  until(() => people.every(node => core(node).tree.final.height > height + 3))
+  until(() => visitors.every(node => core(node).tree.final.height > height + 3))
 })

@@ -3,39 +3,39 @@
  * proposing (R1).
  */
 import { describe, expect, it } from 'vitest'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-function room(family: string, nodes: number): Simulation {
-  return new Simulation({ ...STANDARD, ...CALM, seed: 1, family, nodes, heartbeatTtl: 16, transfersPerMinute: 0, socialPerMinute: 0 }, platform)
+function createRoom(family: string, nodes: number): Simulation {
+  return new Simulation({ ...STANDARD, ...FAULT_FREE, seed: 1, family, nodes, heartbeatTtl: 16, transfersPerMinute: 0, socialPerMinute: 0 }, platform)
 }
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
-const finalOf = ({ nodes }: Simulation): number => nodes.at(-1)!.core.tree.final.height
+const finalHeightOf = ({ nodes }: Simulation): number => nodes.at(-1)!.core.tree.final.height
 
 describe('last-resort proposers (R1)', () => {
   it('chaos: keeps finalising when the only producer crashes and the other nodes form a quorum', () => {
-    const simulation = room('chaos', 4)
+    const simulation = createRoom('chaos', 4)
     simulation.runUntil(at(10))
-    for (const resting of [1, 2, 3]) simulation.submit(resting, { kind: 'produce', on: false })
+    for (const nonProducer of [1, 2, 3]) simulation.submit(nonProducer, { kind: 'produce', on: false })
     simulation.runUntil(at(20))
     simulation.crash(0, null)
-    const before = finalOf(simulation)
+    const before = finalHeightOf(simulation)
     simulation.runUntil(at(80))
-    expect(finalOf(simulation)).toBeGreaterThan(before + 3)
+    expect(finalHeightOf(simulation)).toBeGreaterThan(before + 3)
   })
 
   it('vision: keeps finalising when the only member leaves and then rejoins', () => {
-    const simulation = room('vision', 1)
+    const simulation = createRoom('vision', 1)
     simulation.runUntil(at(10))
     simulation.submit(0, { kind: 'leave' })
     simulation.runUntil(at(20))
-    const before = finalOf(simulation)
+    const before = finalHeightOf(simulation)
     simulation.submit(0, { kind: 'heartbeat' })
     simulation.runUntil(at(30))
-    expect(finalOf(simulation)).toBeGreaterThan(before + 3)
+    expect(finalHeightOf(simulation)).toBeGreaterThan(before + 3)
   })
 })

@@ -7,12 +7,12 @@ import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { RULES_VERSION, STATE_VERSION } from '../core/state/version'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import { Simulation } from './simulation'
 
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 
 /**
  * Creates a room with one founder and visitors who register themselves. One extra visitor stays
@@ -22,7 +22,7 @@ function openRoom(seed: number, visitors: number) {
   const simulation = new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       seed,
       nodes: visitors + 2,
       minCommittee: 4,
@@ -43,15 +43,15 @@ function openRoom(seed: number, visitors: number) {
    * Runs until the server has finalised `blocks` more blocks.
    * @returns the elapsed virtual milliseconds
    */
-  const untilFinal = (blocks: number, atMost = 200_000) => {
+  const untilFinal = (blocks: number, timeoutMs = 200_000) => {
     const [from, since] = [final(), simulation.now]
-    while (final() < from + blocks && simulation.now < since + atMost) pass(100)
+    while (final() < from + blocks && simulation.now < since + timeoutMs) pass(100)
     return simulation.now - since
   }
   return { simulation, final, voters, pass, untilFinal }
 }
 
-const WAYS = {
+const DEPARTURES = {
   'say goodbye': (simulation: Simulation, node: number) => {
     simulation.submit(node, { kind: 'leave' })
     simulation.runUntil(simulation.now + 50)
@@ -60,7 +60,7 @@ const WAYS = {
   vanish: (simulation: Simulation, node: number) => simulation.crash(node, null)
 }
 
-describe.each(Object.entries(WAYS))('visitors who %s', (way, leave) => {
+describe.each(Object.entries(DEPARTURES))('visitors who %s', (way, leave) => {
   it.each([1, 2, 3])('do not stall the room when they leave one by one (seed %i)', seed => {
     const { simulation, voters, pass, untilFinal } = openRoom(seed, 4)
     pass(60_000)
@@ -126,7 +126,7 @@ it('with --anchor-after, restarts an abandoned room with rules version 3 for the
   const simulation = new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       seed: 7,
       rules: STATE_VERSION,
       anchorAfterMs: 30_000,
@@ -144,11 +144,11 @@ it('with --anchor-after, restarts an abandoned room with rules version 3 for the
   pass(20_000)
   for (const node of [1, 2, 3, 4]) simulation.crash(node, null)
   pass(60_000)
-  const stoodAt = core.tree.final.height
+  const stalledAt = core.tree.final.height
   expect(core.tree.final.state!.rulesVersion).toBe(STATE_VERSION)
   simulation.restart(4)
   pass(50_000)
-  expect(core.tree.final.height).toBeGreaterThan(stoodAt + 5)
+  expect(core.tree.final.height).toBeGreaterThan(stalledAt + 5)
   expect(core.tree.final.state!.rulesVersion).toBe(RULES_VERSION)
   // The visitor becomes a validator again, after the epochs of the older rules have passed.
   pass(60_000)

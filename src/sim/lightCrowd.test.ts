@@ -2,20 +2,20 @@
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createSyncVerifier } from '../core/crypto/verifier'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { LightCrowd } from './lightCrowd'
 import { MODEL_VRF } from './modelVrf'
 import { Random } from './random'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-function crowd(change: Partial<Scenario> & { seed: number }, lights: number, liars: number[]) {
+function crowd(change: Partial<Scenario> & { seed: number }, lights: number, byzantineServers: number[]) {
   const simulation = new Simulation({ ...STANDARD, nodes: 4, byzantine: 0, ...change }, platform)
-  return { simulation, crowd: new LightCrowd(simulation, lights, new Set(liars), check => verifier.verify(check), new Random(change.seed, 9)) }
+  return { simulation, crowd: new LightCrowd(simulation, lights, new Set(byzantineServers), check => verifier.verify(check), new Random(change.seed, 9)) }
 }
 
 describe('light nodes in the simulator', () => {
@@ -23,7 +23,7 @@ describe('light nodes in the simulator', () => {
     const { simulation, crowd: lights } = crowd({ seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 }, 3, [0, 1, 3])
     const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
     expect(report.wrong).toEqual([])
-    expect(report.lies).toBeGreaterThan(30)
+    expect(report.forgedReplies).toBeGreaterThan(30)
     expect(report.heads).toBeGreaterThan(20)
     expect(report.values).toBeGreaterThan(20)
     const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
@@ -31,7 +31,7 @@ describe('light nodes in the simulator', () => {
   })
 
   it('follow a room through at least ten validator set changes', () => {
-    const change = { seed: 5, ...CALM, nodes: 6, heartbeatTtl: 8, minCommittee: 2, epochLength: 2, lookahead: 1, virtualMs: 600_000 }
+    const change = { seed: 5, ...FAULT_FREE, nodes: 6, heartbeatTtl: 8, minCommittee: 2, epochLength: 2, lookahead: 1, virtualMs: 600_000 }
     const { simulation, crowd: lights } = crowd(change, 2, [2])
     // Three nodes take turns going offline, so that the validator set changes every few epochs.
     for (let round = 0; round < 12; round++) {

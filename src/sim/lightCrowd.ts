@@ -4,7 +4,7 @@
  * do not change the history of the run. Every head and value that a light node accepts is checked
  * against the final chain.
  */
-import { equalBytes, hexOf } from '../core/bytes'
+import { equalBytes, cachedHex } from '../core/bytes'
 import { isLastOfEpoch } from '../core/consensus/validatorSet'
 import { createInsecureSigner } from '../core/crypto/insecureSigner'
 import type { SignatureCheck, Signer } from '../core/crypto/ed25519'
@@ -17,7 +17,7 @@ import type { AgentRecord } from '../core/schema'
 import { blockHash, signVote } from '../core/signing'
 import { encodeMessage, messageBytes } from '../core/wire'
 import type { MessageOf } from '../core/wire'
-import { Ingress, isRefusal } from '../node/peers/ingress'
+import { Ingress, isRejection } from '../node/peers/ingress'
 import { LightCore } from '../node/light/lightCore'
 import type { LightEffect, LightInput } from '../node/light/messages'
 import { answerProof, proofReply } from '../node/light/proofService'
@@ -32,17 +32,17 @@ import type { SimNode, Simulation } from './simulation'
  * - `stale`: the oldest remembered reply
  * - `other`: a random remembered reply, usually to a different request
  */
-const LIES = ['damaged', 'invented', 'stale', 'other'] as const
-type Lie = (typeof LIES)[number]
+const FORGERIES = ['damaged', 'invented', 'stale', 'other'] as const
+type Forgery = (typeof FORGERIES)[number]
 
 /** Number of fake validator keys, enough to form a committee. */
-const INVENTED_VALIDATORS = 4
+const FAKE_VALIDATOR_COUNT = 4
 /** The light nodes are stepped at this interval of virtual time. */
 const STEP_MS = 250
 /** Number of past replies that Byzantine servers retain for replay. */
-const REMEMBERED_ANSWERS = 64
+const MAX_PAST_REPLIES = 64
 
-interface Light {
+interface SimLightNode {
   core: LightCore
   ingress: Ingress
   wakeAt: number
@@ -54,13 +54,13 @@ interface Light {
  * A claim that a light node has accepted. It is checked once an honest full node has finalised its
  * height.
  */
-interface Held {
+interface PendingCheck {
   height: number
   /** @returns a description of the mismatch, or null */
-  judge: (final: Final) => string | null
+  validate: (final: FinalSummary) => string | null
 }
 
-interface Final {
+interface FinalSummary {
   hash: string
   stateRoot: string
   records: ReadonlyMap<string, bigint>
@@ -76,20 +76,20 @@ export interface CrowdReport {
   /** The number of proved values that were accepted. */
   values: number
   /** The number of replies that Byzantine servers tried to forge. */
-  lies: number
+  forgedReplies: number
   /** Descriptions of false claims that a light node accepted. Any entry is a safety violation. */
   wrong: string[]
 }
 
 export class LightCrowd {
-  readonly lights: Light[] = []
-  readonly report: CrowdReport = { heads: 0, changes: 0, values: 0, lies: 0, wrong: [] }
+  readonly lights: SimLightNode[] = []
+  readonly report: CrowdReport = { heads: 0, changes: 0, values: 0, forgedReplies: 0, wrong: [] }
   /** The blocks that honest full nodes have finalised, by height. */
-  readonly #final = new Map<number, Final>()
-  #held: Held[] = []
-  readonly #remembered: Uint8Array[] = []
-  readonly #invented: Signer[]
-  readonly #draw: Random
+  readonly #final = new Map<number, FinalSummary>()
+  #pendingChecks: PendingCheck[] = []
+  readonly #pastReplies: Uint8Array[] = []
+  readonly #fakeValidators: Signer[]
+  readonly #random: Random
   readonly #queue: { at: number; run: () => void }[] = []
 
   /**
@@ -101,127 +101,127 @@ export class LightCrowd {
   constructor(
     private readonly simulation: Simulation,
     count: number,
-    private readonly liars: ReadonlySet<number>,
+    private readonly byzantineServers: ReadonlySet<number>,
     private readonly verify: (check: SignatureCheck) => boolean,
-    draw: Random
+    random: Random
   ) {
-    this.#draw = draw
-    this.#invented = Array.from({ length: INVENTED_VALIDATORS }, () => createInsecureSigner(draw.bytes(32)))
+    this.#random = random
+    this.#fakeValidators = Array.from({ length: FAKE_VALIDATOR_COUNT }, () => createInsecureSigner(random.bytes(32)))
     for (let i = 0; i < count; i++) this.#join()
   }
 
   #join(): void {
     const { genesis } = this.simulation
-    const core = new LightCore({ genesis, signer: createInsecureSigner(this.#draw.bytes(32)), name: null })
+    const core = new LightCore({ genesis, signer: createInsecureSigner(this.#random.bytes(32)), name: null })
     const ingress = new Ingress({ networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false })
     this.lights.push({ core, ingress, wakeAt: this.simulation.now, members: '' })
-    this.#give(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
+    this.#handleInput(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
   }
 
   /** Advances the simulation and the light nodes together until `time`. */
   runUntil(time: number): CrowdReport {
     while (this.simulation.now < time) {
       this.simulation.runUntil(Math.min(time, this.simulation.now + STEP_MS))
-      this.#noteFinals()
+      this.#recordFinalBlocks()
       for (const due of this.#queue.splice(0)) due.run()
-      for (const light of this.lights) if (light.wakeAt <= this.simulation.now) this.#give(light, { type: 'tick' })
+      for (const light of this.lights) if (light.wakeAt <= this.simulation.now) this.#handleInput(light, { type: 'tick' })
     }
     return this.report
   }
 
   // --------------------------------------------------------------------------------------- checker
 
-  #noteFinals(): void {
+  #recordFinalBlocks(): void {
     for (const node of this.simulation.nodes) {
       if (!this.simulation.isHonest(node)) continue
       let entry = node.core.tree.get(node.core.tree.final.hash)
       while (entry !== undefined && entry.height > 0 && !this.#final.has(entry.height)) {
         const { state } = entry
         if (state !== null) {
-          const records = new Map(state.agents().map(({ publicKey, balance }) => [hexOf(publicKey), balance] as const))
-          this.#final.set(entry.height, { hash: entry.hash, stateRoot: hexOf(state.root), records })
+          const records = new Map(state.agents().map(({ publicKey, balance }) => [cachedHex(publicKey), balance] as const))
+          this.#final.set(entry.height, { hash: entry.hash, stateRoot: cachedHex(state.root), records })
         }
         entry = node.core.tree.get(entry.parent)
       }
     }
     const newest = Math.max(0, ...this.#final.keys())
-    const due = this.#held.filter(({ height }) => height <= newest)
-    this.#held = this.#held.filter(({ height }) => height > newest)
-    for (const { height, judge } of due) {
+    const due = this.#pendingChecks.filter(({ height }) => height <= newest)
+    this.#pendingChecks = this.#pendingChecks.filter(({ height }) => height > newest)
+    for (const { height, validate } of due) {
       const final = this.#final.get(height)
-      const wrong = final === undefined ? `no honest node has finalised height ${height}` : judge(final)
+      const wrong = final === undefined ? `no honest node has finalised height ${height}` : validate(final)
       if (wrong !== null) this.report.wrong.push(wrong)
     }
   }
 
-  #judgeHead(light: Light): void {
+  #checkHead(light: SimLightNode): void {
     const { head } = light.core
-    const [hash, stateRoot] = [hexOf(head.hash), hexOf(head.stateRoot)]
+    const [hash, stateRoot] = [cachedHex(head.hash), cachedHex(head.stateRoot)]
     this.report.heads++
     const members = [...head.sets[0]!.weights.keys()].sort().join()
     if (light.members !== '' && light.members !== members) this.report.changes++
     light.members = members
-    const judge = (final: Final) => (final.hash === hash && final.stateRoot === stateRoot ? null : `accepted a head at height ${head.height} that is not the final block`)
-    this.#held.push({ height: head.height, judge })
+    const validate = (final: FinalSummary) => (final.hash === hash && final.stateRoot === stateRoot ? null : `accepted a head at height ${head.height} that is not the final block`)
+    this.#pendingChecks.push({ height: head.height, validate })
   }
 
-  #judgeRecords(height: number, records: readonly AgentRecord[]): void {
+  #checkRecords(height: number, records: readonly AgentRecord[]): void {
     this.report.values += records.length
-    const judge = (final: Final) =>
-      records.every(({ publicKey, balance }) => final.records.get(hexOf(publicKey)) === balance) ? null : `accepted a balance at height ${height} that differs from the final state`
-    this.#held.push({ height, judge })
+    const validate = (final: FinalSummary) =>
+      records.every(({ publicKey, balance }) => final.records.get(cachedHex(publicKey)) === balance) ? null : `accepted a balance at height ${height} that differs from the final state`
+    this.#pendingChecks.push({ height, validate })
   }
 
   // ----------------------------------------------------------------------------------- light nodes
 
-  #give(light: Light, input: LightInput): void {
+  #handleInput(light: SimLightNode, input: LightInput): void {
     const before = light.core.registry
     for (const effect of light.core.handle(input, this.simulation.now)) this.#perform(light, effect)
     const { registry } = light.core
-    if (registry !== null && registry !== before) this.#judgeRecords(registry.height, registry.records)
+    if (registry !== null && registry !== before) this.#checkRecords(registry.height, registry.records)
   }
 
-  #perform(light: Light, effect: LightEffect): void {
+  #perform(light: SimLightNode, effect: LightEffect): void {
     if (effect.type === 'wake') light.wakeAt = effect.at
-    else if (effect.type === 'event' && effect.event.kind === 'head') this.#judgeHead(light)
+    else if (effect.type === 'event' && effect.event.kind === 'head') this.#checkHead(light)
     else if (effect.type === 'event' && effect.event.kind === 'fork') this.report.wrong.push(`a fork at height ${effect.event.height}`)
-    else if (effect.type === 'request') this.#queue.push({ at: this.simulation.now, run: () => this.#ask(light, effect) })
+    else if (effect.type === 'request') this.#queue.push({ at: this.simulation.now, run: () => this.#sendRequest(light, effect) })
   }
 
-  #ask(light: Light, { id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
+  #sendRequest(light: SimLightNode, { id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
     const node = this.simulation.nodes[Number(to)]
     assert(node !== undefined, 'light nodes must only send requests to existing nodes')
-    const away = !node.online || node.frozenUntil > this.simulation.now
-    const answer = away ? null : this.#answer(node, asked.kind, messageBytes(asked))
-    if (answer === null) return this.#give(light, { type: 'reply', id, from: to, result: fail('timeout') })
+    const isUnreachable = !node.online || node.frozenUntil > this.simulation.now
+    const answer = isUnreachable ? null : this.#answer(node, asked.kind, messageBytes(asked))
+    if (answer === null) return this.#handleInput(light, { type: 'reply', id, from: to, result: fail('timeout') })
     const opened = light.ingress.openReply(asked.kind, answer)
-    const message = isRefusal(opened)
+    const message = isRejection(opened)
       ? opened
       : light.ingress.admit(
           opened,
           opened.checks.map(check => this.verify(check))
         )
-    this.#give(light, { type: 'reply', id, from: to, result: isRefusal(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+    this.#handleInput(light, { type: 'reply', id, from: to, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
   }
 
   #answer(node: SimNode, name: RequestName, bytes: Uint8Array): Uint8Array | null {
     const opened = node.ingress.openRequest('light', bytes, this.simulation.now)
-    if (isRefusal(opened)) return null
+    if (isRejection(opened)) return null
     const honest = honestAnswer(node, opened.message)
     if (honest === null) return null
-    if (!this.liars.has(node.index) || name === 'helloRequest') return honest
-    this.report.lies++
-    return this.#lie(node, opened.message, honest, this.#draw.pick(LIES))
+    if (!this.byzantineServers.has(node.index) || name === 'helloRequest') return honest
+    this.report.forgedReplies++
+    return this.#forgeReply(node, opened.message, honest, this.#random.pick(FORGERIES))
   }
 
   // -------------------------------------------------------------------------------- forged replies
 
-  #lie(node: SimNode, message: MessageOf<RequestName>, honest: Uint8Array, lie: Lie): Uint8Array {
-    this.#remembered.push(honest)
-    if (this.#remembered.length > REMEMBERED_ANSWERS) this.#remembered.shift()
-    if (lie === 'damaged') return honest.with(1 + this.#draw.below(honest.length - 1), this.#draw.below(256))
-    if (lie === 'invented') return this.#inventedAnswer(node, message) ?? honest
-    return lie === 'stale' ? this.#remembered[0]! : this.#draw.pick(this.#remembered)
+  #forgeReply(node: SimNode, message: MessageOf<RequestName>, honest: Uint8Array, forgery: Forgery): Uint8Array {
+    this.#pastReplies.push(honest)
+    if (this.#pastReplies.length > MAX_PAST_REPLIES) this.#pastReplies.shift()
+    if (forgery === 'damaged') return honest.with(1 + this.#random.below(honest.length - 1), this.#random.below(256))
+    if (forgery === 'invented') return this.#inventedAnswer(node, message) ?? honest
+    return forgery === 'stale' ? this.#pastReplies[0]! : this.#random.pick(this.#pastReplies)
   }
 
   /**
@@ -234,7 +234,7 @@ export class LightCrowd {
     const { epochLength, lookahead } = this.simulation.genesis
     if (final.state === null || final.height === 0 || isLastOfEpoch(final.height, epochLength)) return null
     const edit = final.state.edit()
-    const validators = this.#invented.map(({ publicKey }) => ({ publicKey, weight: 1 }))
+    const validators = this.#fakeValidators.map(({ publicKey }) => ({ publicKey, weight: 1 }))
     edit.decideSets(
       Math.floor((final.height - 1) / epochLength),
       Array.from({ length: lookahead + 1 }, () => validators)
@@ -244,8 +244,8 @@ export class LightCrowd {
     const header = { ...final.header, stateRoot: state.root }
     const hash = blockHash(node.core.networkId, header)
     const votes = new Map(
-      this.#invented.map(
-        signer => [hexOf(signer.publicKey), signVote(node.core.networkId, { kind: VOTE_FINALISE, height: header.height, hash }, signer)] as const
+      this.#fakeValidators.map(
+        signer => [cachedHex(signer.publicKey), signVote(node.core.networkId, { kind: VOTE_FINALISE, height: header.height, hash }, signer)] as const
       )
     )
     const shown = makeStateHeader(header, state, makeCertificate(VOTE_FINALISE, header.height, hash, votes))

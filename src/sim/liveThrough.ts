@@ -3,9 +3,9 @@
  * of L5–L8 are recorded and the run continues, whereas any other violation ends it.
  */
 import { shouldStartNewRoom } from '../node/recovery/newRoomPolicy'
-import type { RoomFigures } from './roomWatch'
+import type { RoomStats } from './roomWatch'
 import type { Run } from './runFile'
-import type { Failed } from './shrink'
+import type { RunFailure } from './shrink'
 import { pauseOf } from './simNode'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimObserver, SimPlatform } from './simulation'
@@ -18,9 +18,9 @@ import { nextRoom } from './visitors/visitedRoom'
 const DEAD_AFTER_MS = 300_000
 /** The room is checked for stalls and newcomers at this interval of virtual time. */
 const STEP_MS = 1000
-const BOUNDS: readonly Invariant[] = ['L5', 'L6', 'L7', 'L8']
+const NON_FATAL_INVARIANTS: readonly Invariant[] = ['L5', 'L6', 'L7', 'L8']
 
-export interface RoomReport extends RoomFigures {
+export interface RoomReport extends RoomStats {
   seed: number
   /** The sum of the final heights of the original room and all its replacements. */
   finalHeight: number
@@ -42,7 +42,7 @@ export interface RoomReport extends RoomFigures {
   /** How often a node rejected a recovery checkpoint and warned its user. */
   alarms: number
   /** The first violation of each invariant, in order of occurrence. */
-  failures: readonly Failed[]
+  failures: readonly RunFailure[]
 }
 
 /**
@@ -50,20 +50,20 @@ export interface RoomReport extends RoomFigures {
  * unattended server.
  * @returns the simulation of the last room and a report on all rooms
  */
-export function liveThrough(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
-  const failures: Failed[] = []
+export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
+  const failures: RunFailure[] = []
   const counts = { anchors: 0, alarms: 0, newRooms: 0, finalHeight: 0, peopledMs: 0, quietMs: 0, longestMs: 0 }
   const newcomers = new NewcomerWatch()
   /** When the current room was opened, in milliseconds since the first room started. */
   let openedAt = 0
   const elapsed = (): number => openedAt + simulation.now - SIM_EPOCH_MS
-  const note = ({ invariant, message }: Violation): void => {
+  const recordFailure = ({ invariant, message }: Violation): void => {
     if (!failures.some(failed => failed.invariant === invariant)) failures.push({ invariant, message, at: elapsed() })
   }
   const observer: SimObserver = {
     violation(violation) {
-      if (!BOUNDS.includes(violation.invariant)) throw violation
-      note(violation)
+      if (!NON_FATAL_INVARIANTS.includes(violation.invariant)) throw violation
+      recordFailure(violation)
     },
     event(node, { kind }) {
       if (kind === 'anchored' && node === 0) counts.anchors++
@@ -71,8 +71,8 @@ export function liveThrough(run: Run, platform: SimPlatform): { simulation: Simu
     }
   }
   let simulation = new Simulation(run.scenario, platform, observer, run.plan)
-  const addFigures = (): void => {
-    const { peopledMs, quietMs, longestMs } = simulation.room.figures
+  const accumulateStats = (): void => {
+    const { peopledMs, quietMs, longestMs } = simulation.room.stats
     counts.finalHeight += simulation.result().finalHeight
     counts.peopledMs += peopledMs
     counts.quietMs += quietMs
@@ -83,20 +83,20 @@ export function liveThrough(run: Run, platform: SimPlatform): { simulation: Simu
     while (elapsed() < run.scenario.virtualMs && !isDead()) {
       simulation.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
       if (!run.scenario.visitors) continue
-      newcomers.look(simulation, elapsed())
+      newcomers.sample(simulation, elapsed())
       const server = simulation.nodes[0]!
       if (!shouldStartNewRoom(pauseOf(server, simulation.now), server.clock.at(simulation.now))) continue
-      addFigures()
+      accumulateStats()
       openedAt = elapsed()
       const next = nextRoom(run, openedAt, ++counts.newRooms)
       simulation = new Simulation(next.scenario, platform, observer, next.plan)
     }
-    if (!isDead()) simulation.judge()
+    if (!isDead()) simulation.checkEndOfRun()
   } catch (error) {
     if (!(error instanceof Violation)) throw error
-    note(error)
+    recordFailure(error)
   }
-  addFigures()
+  accumulateStats()
   const diedAtMs = isDead() ? elapsed() - simulation.room.pauseMs : null
   return { simulation, report: { seed: run.scenario.seed, virtualMs: elapsed(), diedAtMs, failures, longestWaitMs: newcomers.longestWaitMs, ...counts } }
 }

@@ -26,20 +26,20 @@ export const INCLUSION_HEIGHTS = 10
  * L3 lets an honest node be this far behind the highest final height of one slot ago. It allows for
  * messages in flight and for a certificate that finalises several heights together.
  */
-const MAX_LAG = 3
+const MAX_LAG_HEIGHTS = 3
 /** The largest taste delay, which applies while finality lags by at most one round (R8). */
-const MAX_TASTE = 7
+const MAX_TASTE_SLOTS = 7
 /**
  * Number of consecutive rounds that tastes alone can keep from finalising, with delays of 7, 7 and
  * 3 slots. The next delay, 1 slot, is too short for a worse rank to go first.
  */
-const TASTED_ROUNDS = 3
+const TASTE_DELAYED_ROUNDS = 3
 
 /** The parameters of a run that determine how quickly it must finalise. */
 export interface Pace {
   slotMs: number
   blockIntervalMs: number
-  liars: number
+  byzantineCount: number
   /** True if nodes delay their votes by taste. */
   taste: boolean
   /**
@@ -56,9 +56,9 @@ export interface Pace {
  * honest node and every vote has the largest remaining taste delay. One extra slot allows for
  * message latency.
  */
-function roundMs({ slotMs, blockIntervalMs, liars, taste, turnSlots }: Pace, lag: number): number {
-  const tasteSlots = taste ? Math.floor(MAX_TASTE / 2 ** Math.max(0, lag - 1)) : 0
-  return blockIntervalMs + slotMs * 1.5 ** Math.max(0, lag - 2) * (turnSlots + liars + tasteSlots + 1)
+function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: Pace, lag: number): number {
+  const tasteSlots = taste ? Math.floor(MAX_TASTE_SLOTS / 2 ** Math.max(0, lag - 1)) : 0
+  return blockIntervalMs + slotMs * 1.5 ** Math.max(0, lag - 2) * (turnSlots + byzantineCount + tasteSlots + 1)
 }
 
 /**
@@ -66,14 +66,14 @@ function roundMs({ slotMs, blockIntervalMs, liars, taste, turnSlots }: Pace, lag
  * and each Byzantine node one more, and the following round must finalise. Slots lengthen meanwhile
  * as described in docs/PROTOCOL.md.
  */
-export function patienceMs(pace: Pace): number {
-  return pace.leakMs + Array.from({ length: TASTED_ROUNDS + pace.liars + 1 }, (_, lag) => roundMs(pace, lag)).reduce((sum, ms) => sum + ms, 0)
+export function maxStallMs(pace: Pace): number {
+  return pace.leakMs + Array.from({ length: TASTE_DELAYED_ROUNDS + pace.byzantineCount + 1 }, (_, lag) => roundMs(pace, lag)).reduce((sum, ms) => sum + ms, 0)
 }
 
 /**
  * A period in which one node finalised no block. `from` is in virtual milliseconds since the start.
  */
-interface Silence {
+interface Stall {
   node: number
   from: number
   ms: number
@@ -83,9 +83,9 @@ interface Silence {
  * Tracks the longest time that an honest node has gone without a new final block since the network
  * healed.
  */
-export class SilenceWatch {
+export class StallWatch {
   readonly #lastFinal = new Map<number, number>()
-  #longest: Silence = { node: 0, from: 0, ms: 0 }
+  #longest: Stall = { node: 0, from: 0, ms: 0 }
 
   constructor(readonly healAtMs: number) {}
 
@@ -96,7 +96,7 @@ export class SilenceWatch {
   }
 
   /** Returns the longest stall so far, including the ongoing stalls of the given nodes. */
-  longest(nodes: readonly number[], now: number): Silence {
+  longest(nodes: readonly number[], now: number): Stall {
     let longest = this.#longest
     for (const node of nodes) {
       const from = Math.max(this.healAtMs, this.#lastFinal.get(node) ?? 0)
@@ -109,9 +109,9 @@ export class SilenceWatch {
 export interface Progress {
   pace: Pace
   /** The virtual time that has passed since the network healed. */
-  calmMs: number
+  msSinceHeal: number
   /** The longest stall at any honest node since the network healed. */
-  silence: Silence
+  silence: Stall
   /** The final height when the last fault ended. */
   finalAtHeal: number
   /**
@@ -126,15 +126,15 @@ export interface Progress {
  * @throws Violation if finality stalled or was too slow (L1), or if an honest node has not caught
  *   up (L3)
  */
-export function demandLiveness({ pace, calmMs, silence, finalAtHeal, settled, honest }: Progress): void {
+export function checkLiveness({ pace, msSinceHeal, silence, finalAtHeal, settled, honest }: Progress): void {
   const seconds = (ms: number): string => (ms / 1000).toFixed(1)
   const top = Math.max(...honest.map(node => node.final))
-  if (silence.ms > patienceMs(pace))
+  if (silence.ms > maxStallMs(pace))
     throw new Violation('L1', `nothing became final at node ${silence.node} for ${seconds(silence.ms)} s from ${seconds(silence.from)} s on (final ${top})`)
-  const due = Math.floor((calmMs - SETTLE_MS - pace.leakMs) / roundMs(pace, 0))
-  if (top - finalAtHeal < due) throw new Violation('L1', `only ${top - finalAtHeal} heights became final in ${calmMs / 1000} s after the network healed, expected at least ${due}`)
-  if (calmMs < SETTLE_MS) return
-  const late = honest.find(node => settled - node.final > MAX_LAG)
+  const due = Math.floor((msSinceHeal - SETTLE_MS - pace.leakMs) / roundMs(pace, 0))
+  if (top - finalAtHeal < due) throw new Violation('L1', `only ${top - finalAtHeal} heights became final in ${msSinceHeal / 1000} s after the network healed, expected at least ${due}`)
+  if (msSinceHeal < SETTLE_MS) return
+  const late = honest.find(node => settled - node.final > MAX_LAG_HEIGHTS)
   if (late !== undefined) throw new Violation('L3', `node ${late.index} is at final height ${late.final}, but other nodes had reached ${settled} a slot ago`)
 }
 
@@ -204,12 +204,12 @@ export class InclusionWatch {
  * @param now the node's estimate of the room's clock, which its timing is based on
  * @throws Violation (L4)
  */
-export function demandNoTimer(node: number, core: NodeCore, effects: readonly Effect[], now: number): void {
+export function checkNoTimerWait(node: number, core: NodeCore, effects: readonly Effect[], now: number): void {
   for (const effect of effects) {
     if (effect.type === 'event' && (effect.event.kind === 'notarised' || effect.event.kind === 'final'))
       throw new Violation('L4', `node ${node}: height ${effect.event.height} became ${effect.event.kind} on a timer instead of a message`)
     if (effect.type !== 'store' || effect.row.kind === 'propose' || effect.row.kind === 'rest') continue
-    const first = (core.rounds.peek(effect.row.height)?.promised.size ?? 0) <= 1
+    const first = (core.rounds.peek(effect.row.height)?.ownNotarisations.size ?? 0) <= 1
     const entry = core.tree.get(effect.row.hash)!
     const isLate = core.rounds.timeOf(entry, core.tree.get(entry.parent)!) < now
     if (effect.row.kind === 'finalise' || (first && entry.header.rank === 0 && isLate))

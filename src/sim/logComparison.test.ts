@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { LogComparison } from './logComparison'
 import { encodeRun } from './runFile'
-import { scenario } from './testing/runs'
+import { faultyScenario } from './testing/runs'
 
-const header = encodeRun({ scenario: scenario({ seed: 1 }), plan: [] })
+const header = encodeRun({ scenario: faultyScenario({ seed: 1 }), plan: [] })
 const legacyHeader = JSON.stringify({ ...JSON.parse(header), recoveryRevision: undefined })
 const events = [1, 2, 3].map(t => ({ t, n: 0, k: 'tick' }))
 const [first, second, third] = events.map(event => JSON.stringify(event))

@@ -6,12 +6,12 @@
 import { describe, expect, it } from 'vitest'
 import { midnight } from '../core/families/midnight/rules'
 import { playgroundConfig } from '../core/genesis'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const modeOf = (name: string) => midnight.modes.indexOf(name)
 const [LEADER, VRF, LOWEST_HASH] = ['leader', 'vrf', 'lowestHash'].map(modeOf) as [number, number, number]
 
@@ -27,7 +27,7 @@ describe('changing the mode of midnight twice on a running chain', () => {
     const simulation: Simulation = new Simulation(
       {
         ...STANDARD,
-        ...CALM,
+        ...FAULT_FREE,
         family: 'midnight',
         mode: LEADER,
         nodes: 4,
@@ -48,13 +48,13 @@ describe('changing the mode of midnight twice on a running chain', () => {
     )
     const honest = simulation.nodes.filter(node => simulation.isHonest(node))
     const founder = honest[0]!.index
-    const until = (seconds: number) => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
-    until(30)
+    const runToSecond = (seconds: number) => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
+    runToSecond(30)
     simulation.submit(founder, { kind: 'configure', config: playgroundConfig(midnight.defaultConfig(VRF)) })
-    until(130)
+    runToSecond(130)
     simulation.submit(founder, { kind: 'configure', config: playgroundConfig(midnight.defaultConfig(LOWEST_HASH)) })
-    until(300)
-    simulation.judge()
+    runToSecond(300)
+    simulation.checkEndOfRun()
 
     const heights = [...modes.keys()].sort((a, b) => a - b)
     const changes = heights.filter((height, i) => i > 0 && modes.get(height) !== modes.get(heights[i - 1]!))
@@ -63,8 +63,8 @@ describe('changing the mode of midnight twice on a running chain', () => {
     expect(heights.at(-1)! - changes[1]!).toBeGreaterThan(10)
     for (const { core } of honest) expect(core.tree.final.height).toBeGreaterThanOrEqual(heights.at(-1)! - 1)
     // In leader mode only the leader proposes. In both parallel modes every node does.
-    const speakers = (from: number, to: number) => [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
-    if (byzantine === 0) expect(Math.max(...speakers(0, changes[0]!))).toBe(1)
-    expect(Math.min(...speakers(changes[0]!, heights.at(-1)!))).toBeGreaterThanOrEqual(honest.length)
+    const proposerCounts = (from: number, to: number) => [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
+    if (byzantine === 0) expect(Math.max(...proposerCounts(0, changes[0]!))).toBe(1)
+    expect(Math.min(...proposerCounts(changes[0]!, heights.at(-1)!))).toBeGreaterThanOrEqual(honest.length)
   })
 })

@@ -19,7 +19,7 @@ import { STATE_VERSION } from '../core/state/version'
 import { isQuorum } from '../core/state/worldState'
 import type { ValidatorSet, WorldState } from '../core/state/worldState'
 import type { MessageOf } from '../core/wire'
-import { CALM } from './scenario'
+import { FAULT_FREE } from './scenario'
 import type { Mutant, Scenario } from './scenario'
 
 /** Breaks R5: votes to finalise the winner even after notarising another block as well. */
@@ -89,7 +89,7 @@ class TallyOverHashes extends RankedRounds {
     const certificate = makeCertificate(vote.kind, vote.height, vote.hash, all)
     if (finalises) record.finalisation ??= certificate
     else if (!record.notarisations.has(hash)) record.notarisations.set(hash, certificate)
-    this.touch()
+    this.markDirty()
     return failure
   }
 }
@@ -101,9 +101,9 @@ class RankFromBlockHash extends RankedRounds {
   }
 
   override timeOf(entry: BlockEntry, parent: BlockEntry): number {
-    const place = this.tree.at(entry.height).filter(other => other.parent === entry.parent && other.hash < entry.hash).length
+    const position = this.tree.at(entry.height).filter(other => other.parent === entry.parent && other.hash < entry.hash).length
     // Allow half a slot for all proposals to arrive.
-    return this.startOf(parent) + Math.floor(this.slotMs / 2) + place * this.slotMs
+    return this.startOf(parent) + Math.floor(this.slotMs / 2) + position * this.slotMs
   }
 }
 
@@ -115,7 +115,7 @@ class TimeAhead extends RankedRounds {
 }
 
 /** Replaces some functions of every family. */
-function families(change: (family: Family) => Partial<Family>): NonNullable<Mutant['rules']> {
+function patchFamilies(change: (family: Family) => Partial<Family>): NonNullable<Mutant['rules']> {
   return rules => {
     const changed = new WeakMap<Family, Family>()
     return {
@@ -130,8 +130,8 @@ function families(change: (family: Family) => Partial<Family>): NonNullable<Muta
 }
 
 /** Makes every family's `checkTurn` ignore failures with these codes. */
-function overlooking(...codes: readonly string[]): NonNullable<Mutant['rules']> {
-  return families(family => ({
+function ignoreTurnFailures(...codes: readonly string[]): NonNullable<Mutant['rules']> {
+  return patchFamilies(family => ({
     checkTurn(parent, header) {
       const failure = family.checkTurn(parent, header)
       return failure !== null && codes.includes(failure.code) ? null : failure
@@ -140,7 +140,7 @@ function overlooking(...codes: readonly string[]): NonNullable<Mutant['rules']> 
 }
 
 /** Replaces `check` or `apply` in the transaction rules. */
-function transactions(change: (rules: TransactionRules) => Partial<TransactionRules>): NonNullable<Mutant['rules']> {
+function patchTransactionRules(change: (rules: TransactionRules) => Partial<TransactionRules>): NonNullable<Mutant['rules']> {
   return (rules: ChainRules) => ({ transactions: { ...transactionRules(rules), ...change(transactionRules(rules)) } })
 }
 
@@ -150,7 +150,7 @@ function transactions(change: (rules: TransactionRules) => Partial<TransactionRu
  */
 const WITH_PLOTS: Partial<Scenario> = { family: 'spacetime', plots: true }
 /** One Byzantine node and no other faults, so that a violation has a single cause. */
-const ONE_LIAR: Partial<Scenario> = { ...CALM, byzantine: 1 }
+const ONE_ADVERSARY: Partial<Scenario> = { ...FAULT_FREE, byzantine: 1 }
 
 export const MUTANTS: readonly Mutant[] = [
   { name: 'finalise-always', breaks: 'R5: a validator votes to finalise although it notarised another block', finds: ['S1', 'S5'], rounds: FinaliseAlways, blindStore: true },
@@ -170,10 +170,10 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'mark-of-finals',
     breaks: 'R6: the watermark tracks only final blocks, so a node with an outdated database votes again above them',
     finds: ['S1', 'S5'],
-    lowMark: true,
+    laggingWatermark: true,
     scenario: { byzantine: 0, wipeMilli: 30 }
   },
-  { name: 'said-too-soon', breaks: 'R6: a vote is sent before it is stored', finds: ['S5'], hastyStore: true, scenario: CALM, seeds: 2 },
+  { name: 'said-too-soon', breaks: 'R6: a vote is sent before it is stored', finds: ['S5'], hastyStore: true, scenario: FAULT_FREE, seeds: 2 },
   { name: 'half-quorum', breaks: 'R4: half of the weight is a quorum', finds: ['S1', 'S3'], rounds: HalfQuorum },
   { name: 'tally-over-hashes', breaks: 'R4: votes for all blocks at a height are added up', finds: ['S1', 'S3'], rounds: TallyOverHashes },
   {
@@ -195,7 +195,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'R1: the block with the lowest hash ranks first',
     finds: ['R1'],
     rounds: RankFromBlockHash,
-    scenario: CALM,
+    scenario: FAULT_FREE,
     seeds: 2
   },
   {
@@ -203,7 +203,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'R10: validators vote for blocks with future timestamps',
     finds: ['R10'],
     rounds: TimeAhead,
-    scenario: { ...ONE_LIAR, liars: ['ahead'] },
+    scenario: { ...ONE_ADVERSARY, liars: ['ahead'] },
     seeds: 2
   },
   {
@@ -211,7 +211,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'S9: a transaction is applied every time it is sent',
     finds: ['S9'],
     everywhere: true,
-    rules: transactions(({ check }) => ({
+    rules: patchTransactionRules(({ check }) => ({
       check(context, transaction) {
         const nonce = context.state.agent(transaction.sender)?.nonce ?? 0
         return check(context, transaction.nonce < nonce ? { ...transaction, nonce } : transaction)
@@ -225,7 +225,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'S6: a transfer credits the recipient without debiting the sender',
     finds: ['S6'],
     everywhere: true,
-    rules: transactions(({ apply }) => ({
+    rules: patchTransactionRules(({ apply }) => ({
       apply(context, transaction) {
         apply(context, transaction)
         const payload = transaction.kind === TX_TRANSFER ? decode(TransferPayload, transaction.payload) : null
@@ -233,7 +233,7 @@ export const MUTANTS: readonly Mutant[] = [
         if (payload?.ok === true && sender !== null) context.state.update(transaction.sender, { balance: sender.balance + payload.value.amount })
       }
     })),
-    scenario: CALM,
+    scenario: FAULT_FREE,
     seeds: 2
   },
   {
@@ -241,21 +241,21 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'a heartbeat may reference a block of another chain',
     finds: ['F1'],
     everywhere: true,
-    rules: transactions(({ check }) => ({
+    rules: patchTransactionRules(({ check }) => ({
       check(context, transaction) {
         const failure = check(context, transaction)
         return failure?.code === 'foreign-heartbeat' ? null : failure
       }
     })),
-    scenario: { ...ONE_LIAR, liars: ['foreign'] },
+    scenario: { ...ONE_ADVERSARY, liars: ['foreign'] },
     seeds: 2
   },
   {
     name: 'slot-of-another',
     breaks: 'a block is accepted in a slot that its proposer does not hold',
     finds: ['S4'],
-    rules: overlooking('bad-rank'),
-    scenario: { ...ONE_LIAR, family: 'vision', liars: ['impostor'] },
+    rules: ignoreTurnFailures('bad-rank'),
+    scenario: { ...ONE_ADVERSARY, family: 'vision', liars: ['impostor'] },
     seeds: 3
   },
   {
@@ -263,8 +263,8 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'a proof of space is accepted from a node that does not own the plot',
     finds: ['F2'],
     everywhere: true,
-    rules: overlooking('foreign-plot'),
-    scenario: { ...ONE_LIAR, ...WITH_PLOTS, liars: ['impostor'] },
+    rules: ignoreTurnFailures('foreign-plot'),
+    scenario: { ...ONE_ADVERSARY, ...WITH_PLOTS, liars: ['impostor'] },
     seeds: 3,
     seenWith: 2
   },
@@ -273,19 +273,19 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'a proof of space is accepted for any challenge',
     finds: ['F2'],
     everywhere: true,
-    rules: overlooking('wrong-score'),
-    scenario: { ...ONE_LIAR, ...WITH_PLOTS, liars: ['impostor'] },
+    rules: ignoreTurnFailures('wrong-score'),
+    scenario: { ...ONE_ADVERSARY, ...WITH_PLOTS, liars: ['impostor'] },
     seeds: 3
   },
   {
     name: 'line-by-arrival',
     breaks: 'R1: the proposer ranking depends on the order of queries',
     finds: ['F3'],
-    rules: families(family => {
-      let asked = 0
-      return { ranking: parent => (asked++ % 2 === 0 ? family.ranking(parent) : family.ranking(parent).toReversed()) }
+    rules: patchFamilies(family => {
+      let calls = 0
+      return { ranking: parent => (calls++ % 2 === 0 ? family.ranking(parent) : family.ranking(parent).toReversed()) }
     }),
-    scenario: CALM,
+    scenario: FAULT_FREE,
     seeds: 2
   },
   {
@@ -293,7 +293,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'S10: orphan blocks accumulate without limit',
     finds: ['S10'],
     limits: { orphans: { blocks: Infinity, parentsPerProposer: Infinity } },
-    scenario: { ...ONE_LIAR, liars: ['flood'] },
+    scenario: { ...ONE_ADVERSARY, liars: ['flood'] },
     seeds: 2
   },
   {
@@ -301,7 +301,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'S10: the mempool grows without limit',
     finds: ['S10'],
     limits: { mempool: { transactions: Infinity, perSender: Infinity } },
-    scenario: { ...ONE_LIAR, liars: ['flood'] },
+    scenario: { ...ONE_ADVERSARY, liars: ['flood'] },
     seeds: 2
   },
   {
@@ -312,7 +312,7 @@ export const MUTANTS: readonly Mutant[] = [
       ...batch,
       snapshot: snapshot === null ? null : { ...snapshot, snapshot: { ...snapshot.snapshot, height: snapshot.snapshot.height - 1 } }
     }),
-    scenario: { ...CALM, virtualMs: 200_000 },
+    scenario: { ...FAULT_FREE, virtualMs: 200_000 },
     seeds: 2
   }
 ]

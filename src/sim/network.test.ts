@@ -1,29 +1,29 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SimClock } from './clock'
-import { fairWeather, LOST, SimNetwork } from './network'
+import { FAULT_FREE_CONDITIONS, LOST, SimNetwork } from './network'
 import { Random } from './random'
 
 const network = (nodes = 4, latency: readonly [number, number] = [10, 50]) => new SimNetwork(nodes, latency, new Random(1))
 
 describe('SimNetwork', () => {
   it('delivers within the latency range, and never instantly', () => {
-    const fair = network()
-    for (let i = 0; i < 500; i++) expect(fair.arrival(0, 1, 1000) - 1000).toSatisfy((ms: number) => ms >= 10 && ms <= 50)
+    const faultFree = network()
+    for (let i = 0; i < 500; i++) expect(faultFree.arrival(0, 1, 1000) - 1000).toSatisfy((ms: number) => ms >= 10 && ms <= 50)
     expect(network(2, [0, 0]).arrival(0, 1, 7)).toBe(8)
   })
 
   it('supports one-way and two-way partitions that overlap and heal independently', () => {
-    const cut = network()
-    const both = cut.split([0, 1], false)
-    const oneWay = cut.split([0], true)
-    expect([cut.arrival(0, 2, 0), cut.arrival(2, 0, 0), cut.arrival(0, 1, 0)]).toEqual([LOST, LOST, LOST])
-    expect(cut.arrival(1, 0, 0)).toBeGreaterThan(0)
-    cut.heal(both)
-    expect([cut.isCut(2, 0), cut.isCut(0, 2), cut.isCut(0, 1)]).toEqual([false, true, true])
-    cut.heal(oneWay)
-    cut.heal(oneWay)
-    for (let a = 0; a < 4; a++) for (let b = 0; b < 4; b++) expect(cut.isCut(a, b)).toBe(false)
+    const partitioned = network()
+    const both = partitioned.partition([0, 1], false)
+    const oneWay = partitioned.partition([0], true)
+    expect([partitioned.arrival(0, 2, 0), partitioned.arrival(2, 0, 0), partitioned.arrival(0, 1, 0)]).toEqual([LOST, LOST, LOST])
+    expect(partitioned.arrival(1, 0, 0)).toBeGreaterThan(0)
+    partitioned.heal(both)
+    expect([partitioned.isPartitioned(2, 0), partitioned.isPartitioned(0, 2), partitioned.isPartitioned(0, 1)]).toEqual([false, true, true])
+    partitioned.heal(oneWay)
+    partitioned.heal(oneWay)
+    for (let a = 0; a < 4; a++) for (let b = 0; b < 4; b++) expect(partitioned.isPartitioned(a, b)).toBe(false)
   })
 
   it('holds back messages on a clogged link and delivers them in one burst', () => {
@@ -35,15 +35,15 @@ describe('SimNetwork', () => {
   })
 
   it('loses, duplicates, delays and reorders messages at the configured rates', () => {
-    const stormy = network()
-    const share = (hit: () => boolean) => Array.from({ length: 4000 }, hit).filter(Boolean).length / 4
-    stormy.weather = { ...fairWeather, lossMilli: 200 }
-    expect(share(() => stormy.arrival(0, 1, 0) === LOST)).toSatisfy((milli: number) => milli > 160 && milli < 240)
-    stormy.weather = { ...fairWeather, duplicateMilli: 100 }
-    expect(share(() => stormy.doubles())).toSatisfy((milli: number) => milli > 70 && milli < 130)
-    stormy.weather = { ...fairWeather, delayMilli: 300, delayMs: 3000, reorderMilli: 300, reorderMs: 300 }
-    expect(share(() => stormy.arrival(0, 1, 0) > 350)).toSatisfy((milli: number) => milli > 200 && milli < 330)
-    expect(share(() => stormy.arrival(0, 1, 0) > 50)).toSatisfy((milli: number) => milli > 400 && milli < 560)
+    const faulty = network()
+    const permilleOf = (hit: () => boolean) => Array.from({ length: 4000 }, hit).filter(Boolean).length / 4
+    faulty.conditions = { ...FAULT_FREE_CONDITIONS, lossMilli: 200 }
+    expect(permilleOf(() => faulty.arrival(0, 1, 0) === LOST)).toSatisfy((permille: number) => permille > 160 && permille < 240)
+    faulty.conditions = { ...FAULT_FREE_CONDITIONS, duplicateMilli: 100 }
+    expect(permilleOf(() => faulty.shouldDuplicate())).toSatisfy((permille: number) => permille > 70 && permille < 130)
+    faulty.conditions = { ...FAULT_FREE_CONDITIONS, delayMilli: 300, delayMs: 3000, reorderMilli: 300, reorderMs: 300 }
+    expect(permilleOf(() => faulty.arrival(0, 1, 0) > 350)).toSatisfy((permille: number) => permille > 200 && permille < 330)
+    expect(permilleOf(() => faulty.arrival(0, 1, 0) > 50)).toSatisfy((permille: number) => permille > 400 && permille < 560)
   })
 })
 
@@ -71,7 +71,7 @@ describe('SimClock', () => {
     const clock = new SimClock(0, 5, 0)
     clock.drift(1000, 100)
     expect(clock.at(11_000)).toBe(12_005)
-    clock.setRight()
+    clock.resync()
     expect(clock.at(11_000)).toBe(11_005)
   })
 })

@@ -6,7 +6,7 @@
 import type { Random } from './random'
 
 /** Faults that affect all links. The probabilities are per message, in permille. */
-export interface Weather {
+export interface NetworkConditions {
   lossMilli: number
   /** The probability that a second copy is delivered, with its own latency. */
   duplicateMilli: number
@@ -21,7 +21,7 @@ export interface Weather {
 }
 
 /** No loss, duplication, extra delay or reordering. */
-export const fairWeather: Weather = { lossMilli: 0, duplicateMilli: 0, delayMilli: 0, delayMs: 0, reorderMilli: 0, reorderMs: 0 }
+export const FAULT_FREE_CONDITIONS: NetworkConditions = { lossMilli: 0, duplicateMilli: 0, delayMilli: 0, delayMs: 0, reorderMilli: 0, reorderMs: 0 }
 
 /**
  * Lower bound on latency, so that a message is never received in the millisecond in which it was
@@ -33,17 +33,17 @@ const MIN_LATENCY_MS = 1
 export const LOST = -1
 
 export class SimNetwork {
-  weather: Weather = fairWeather
+  conditions: NetworkConditions = FAULT_FREE_CONDITIONS
   /**
    * For each directed link: the number of partitions that block it, and the time until which it
    * holds messages back.
    */
-  readonly #cuts: Uint16Array
-  readonly #clogs: Float64Array
+  readonly #partitionCounts: Uint16Array
+  readonly #cloggedUntil: Float64Array
   /** For each node, the latency added to all of its links. */
-  readonly #slowness: Float64Array
-  readonly #open = new Map<number, readonly number[]>()
-  #nextCut = 1
+  readonly #extraLatencyMs: Float64Array
+  readonly #partitions = new Map<number, readonly number[]>()
+  #nextPartitionId = 1
 
   /** @param latencyMs the minimum and maximum latency without faults */
   constructor(
@@ -51,18 +51,18 @@ export class SimNetwork {
     readonly latencyMs: readonly [number, number],
     readonly random: Random
   ) {
-    this.#cuts = new Uint16Array(nodes * nodes)
-    this.#clogs = new Float64Array(nodes * nodes)
-    this.#slowness = new Float64Array(nodes)
+    this.#partitionCounts = new Uint16Array(nodes * nodes)
+    this.#cloggedUntil = new Float64Array(nodes * nodes)
+    this.#extraLatencyMs = new Float64Array(nodes)
   }
 
   /** No message arrives faster than this. */
-  get leastLatencyMs(): number {
+  get minLatencyMs(): number {
     return Math.max(MIN_LATENCY_MS, this.latencyMs[0])
   }
 
-  isCut(from: number, to: number): boolean {
-    return this.#cuts[from * this.nodes + to]! > 0
+  isPartitioned(from: number, to: number): boolean {
+    return this.#partitionCounts[from * this.nodes + to]! > 0
   }
 
   /**
@@ -71,24 +71,24 @@ export class SimNetwork {
    */
   arrival(from: number, to: number, now: number, random = this.random): number {
     const link = from * this.nodes + to
-    const { weather } = this
-    if (this.#cuts[link]! > 0) return LOST
-    if (weather.lossMilli > 0 && random.chance(weather.lossMilli)) return LOST
+    const { conditions } = this
+    if (this.#partitionCounts[link]! > 0) return LOST
+    if (conditions.lossMilli > 0 && random.chance(conditions.lossMilli)) return LOST
     const [low, high] = this.latencyMs
-    let delay = Math.max(MIN_LATENCY_MS, low + random.below(high - low + 1)) + Math.max(this.#slowness[from]!, this.#slowness[to]!)
-    if (weather.delayMilli > 0 && random.chance(weather.delayMilli)) delay += random.below(weather.delayMs)
-    if (weather.reorderMilli > 0 && random.chance(weather.reorderMilli)) delay += random.below(weather.reorderMs)
-    return Math.max(now + delay, this.#clogs[link]!)
+    let delay = Math.max(MIN_LATENCY_MS, low + random.below(high - low + 1)) + Math.max(this.#extraLatencyMs[from]!, this.#extraLatencyMs[to]!)
+    if (conditions.delayMilli > 0 && random.chance(conditions.delayMilli)) delay += random.below(conditions.delayMs)
+    if (conditions.reorderMilli > 0 && random.chance(conditions.reorderMilli)) delay += random.below(conditions.reorderMs)
+    return Math.max(now + delay, this.#cloggedUntil[link]!)
   }
 
   /** Sets the extra latency of all later messages to and from this node. */
   slow(node: number, extraMs: number): void {
-    this.#slowness[node] = extraMs
+    this.#extraLatencyMs[node] = extraMs
   }
 
   /** Decides at random whether the next message is duplicated. */
-  doubles(random = this.random): boolean {
-    return this.weather.duplicateMilli > 0 && random.chance(this.weather.duplicateMilli)
+  shouldDuplicate(random = this.random): boolean {
+    return this.conditions.duplicateMilli > 0 && random.chance(this.conditions.duplicateMilli)
   }
 
   /**
@@ -97,7 +97,7 @@ export class SimNetwork {
    * @param both nodes that stay connected to both sides
    * @returns a handle for `heal`
    */
-  split(left: readonly number[], oneWay: boolean, both: readonly number[] = []): number {
+  partition(left: readonly number[], oneWay: boolean, both: readonly number[] = []): number {
     const inside = new Set(left)
     const links: number[] = []
     for (const a of inside) {
@@ -107,19 +107,19 @@ export class SimNetwork {
         if (!oneWay) links.push(b * this.nodes + a)
       }
     }
-    for (const link of links) this.#cuts[link]!++
-    this.#open.set(this.#nextCut, links)
-    return this.#nextCut++
+    for (const link of links) this.#partitionCounts[link]!++
+    this.#partitions.set(this.#nextPartitionId, links)
+    return this.#nextPartitionId++
   }
 
-  heal(cut: number): void {
-    for (const link of this.#open.get(cut) ?? []) this.#cuts[link]!--
-    this.#open.delete(cut)
+  heal(partitionId: number): void {
+    for (const link of this.#partitions.get(partitionId) ?? []) this.#partitionCounts[link]!--
+    this.#partitions.delete(partitionId)
   }
 
   healAll(): void {
-    this.#cuts.fill(0)
-    this.#open.clear()
+    this.#partitionCounts.fill(0)
+    this.#partitions.clear()
   }
 
   /**
@@ -131,7 +131,7 @@ export class SimNetwork {
       if (from !== null && a !== from) continue
       for (let b = 0; b < this.nodes; b++) {
         const link = a * this.nodes + b
-        if (to === null || b === to) this.#clogs[link] = Math.max(this.#clogs[link]!, until)
+        if (to === null || b === to) this.#cloggedUntil[link] = Math.max(this.#cloggedUntil[link]!, until)
       }
     }
   }

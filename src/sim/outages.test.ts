@@ -4,19 +4,19 @@
  * nodes are affected.
  */
 import { describe, expect, it } from 'vitest'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
 import { NO_AUTHORITY, STANDARD } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
-import { calm, finals } from './testing/runs'
+import { faultFreeScenario, finalHeights } from './testing/runs'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 describe('node outages', () => {
   it('a node that returns over slow links catches up with a chain that grows by two blocks a second', () => {
-    const simulation = new Simulation(calm({ seed: 3, nodes: 5, byzantine: 0, blockIntervalMs: 500, slotMs: 600, transfersPerMinute: 0 }), platform)
+    const simulation = new Simulation(faultFreeScenario({ seed: 3, nodes: 5, byzantine: 0, blockIntervalMs: 500, slotMs: 600, transfersPerMinute: 0 }), platform)
     const pass = (ms: number) => simulation.runUntil(simulation.now + ms)
-    const behind = () => Math.max(...finals(simulation)) - finals(simulation)[4]!
+    const behind = () => Math.max(...finalHeights(simulation)) - finalHeights(simulation)[4]!
     pass(20_000)
     simulation.crash(4, null)
     pass(60_000)
@@ -31,7 +31,7 @@ describe('node outages', () => {
   it('R6: a node that loses its database but not its key abstains at heights where it may have voted, then rejoins', () => {
     const abstained: number[] = []
     const simulation = new Simulation(
-      calm({ seed: 13 }),
+      faultFreeScenario({ seed: 13 }),
       platform,
       {
         event: (node, event) => {
@@ -41,19 +41,19 @@ describe('node outages', () => {
       [{ kind: 'wipe', node: 1, backup: false, at: 40_500, until: 40_900 }]
     )
     simulation.runUntil(SIM_EPOCH_MS + 40_900)
-    const before = finals(simulation)
+    const before = finalHeights(simulation)
     expect(before[1]).toBe(0)
     simulation.runUntil(SIM_EPOCH_MS + 80_000)
     expect(abstained.length).toBeGreaterThan(0)
     expect(Math.max(...abstained)).toBeLessThanOrEqual(before[0]! + 2)
-    expect(Math.max(...finals(simulation)) - finals(simulation)[1]!).toBeLessThanOrEqual(1)
-    expect(Math.min(...finals(simulation))).toBeGreaterThan(before[0]! + 10)
-    simulation.judge()
+    expect(Math.max(...finalHeights(simulation)) - finalHeights(simulation)[1]!).toBeLessThanOrEqual(1)
+    expect(Math.min(...finalHeights(simulation))).toBeGreaterThan(before[0]! + 10)
+    simulation.checkEndOfRun()
   })
 
   it('S7, S8, L4: a fault-free run never waits for a timer, and starting from a snapshot matches a replay from genesis', () => {
     for (const nodes of [1, 4, 10]) {
-      const simulation = new Simulation(calm({ seed: 1, nodes, virtualMs: nodes === 4 ? 180_000 : 60_000 }), platform)
+      const simulation = new Simulation(faultFreeScenario({ seed: 1, nodes, virtualMs: nodes === 4 ? 180_000 : 60_000 }), platform)
       const { minFinalHeight } = simulation.run()
       expect(minFinalHeight).toBeGreaterThanOrEqual(nodes === 4 ? 85 : 27)
       if (nodes === 4) for (const node of simulation.nodes) expect(node.store.peek()?.snapshot?.height).toBeGreaterThanOrEqual(64)
@@ -61,7 +61,7 @@ describe('node outages', () => {
   })
 
   it('L2: transfers from honest senders are final within a few heights', () => {
-    const simulation = new Simulation(calm({ seed: 2, transfersPerMinute: 60, virtualMs: 150_000 }), platform)
+    const simulation = new Simulation(faultFreeScenario({ seed: 2, transfersPerMinute: 60, virtualMs: 150_000 }), platform)
     simulation.run()
     expect(simulation.inclusion.included).toBeGreaterThan(50)
     expect(simulation.inclusion.slowest).toBeLessThanOrEqual(3)
@@ -74,49 +74,49 @@ describe('node outages', () => {
   })
 
   it('R11: a single node proposes and finalises blocks', () => {
-    const result = new Simulation(calm({ seed: 1, nodes: 1, virtualMs: 60_000 }), platform).run()
+    const result = new Simulation(faultFreeScenario({ seed: 1, nodes: 1, virtualMs: 60_000 }), platform).run()
     expect(result.minFinalHeight).toBeGreaterThanOrEqual(25)
   })
 
   it('the chain keeps finalising when one of four nodes is down', () => {
-    const simulation = new Simulation(calm({ seed: 5 }), platform)
+    const simulation = new Simulation(faultFreeScenario({ seed: 5 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 20_000)
-    const before = finals(simulation)[0]!
+    const before = finalHeights(simulation)[0]!
     simulation.crash(3, null)
     simulation.runUntil(SIM_EPOCH_MS + 120_000)
-    expect(finals(simulation)[0]).toBeGreaterThan(before + 25)
+    expect(finalHeights(simulation)[0]).toBeGreaterThan(before + 25)
   })
 
   it('two partitioned halves build tentative chains, then converge after healing without reverting a final block', () => {
-    const simulation = new Simulation(calm({ seed: 7, ...NO_AUTHORITY }), platform)
+    const simulation = new Simulation(faultFreeScenario({ seed: 7, ...NO_AUTHORITY }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 30_000)
-    const cut = simulation.split([0, 1])
+    const partition = simulation.partition([0, 1])
     simulation.runUntil(SIM_EPOCH_MS + 40_000)
-    const held = simulation.nodes.map(node => node.core.tree.final)
+    const finalsBefore = simulation.nodes.map(node => node.core.tree.final)
     simulation.runUntil(SIM_EPOCH_MS + 100_000)
     for (const [i, node] of simulation.nodes.entries()) {
-      expect(node.core.tree.final.hash).toBe(held[i]!.hash)
-      expect(node.core.head().height).toBeGreaterThan(held[i]!.height + 5)
+      expect(node.core.tree.final.hash).toBe(finalsBefore[i]!.hash)
+      expect(node.core.head().height).toBeGreaterThan(finalsBefore[i]!.height + 5)
     }
     expect(simulation.nodes[0]!.core.head().hash).not.toBe(simulation.nodes[2]!.core.head().hash)
-    simulation.heal(cut)
+    simulation.heal(partition)
     simulation.runUntil(SIM_EPOCH_MS + 160_000)
-    expect(Math.min(...finals(simulation))).toBeGreaterThan(Math.max(...held.map(entry => entry.height)) + 10)
-    for (const entry of held) expect(simulation.checkers.hashAt(entry.height)).toBe(entry.hash)
+    expect(Math.min(...finalHeights(simulation))).toBeGreaterThan(Math.max(...finalsBefore.map(entry => entry.height)) + 10)
+    for (const entry of finalsBefore) expect(simulation.checkers.hashAt(entry.height)).toBe(entry.hash)
   })
 
   it('L3: a node that was offline for minutes catches up', () => {
-    const simulation = new Simulation(calm({ seed: 9 }), platform)
+    const simulation = new Simulation(faultFreeScenario({ seed: 9 }), platform)
     simulation.crash(2, null)
     simulation.runUntil(SIM_EPOCH_MS + 240_000)
     simulation.restart(2)
     simulation.runUntil(SIM_EPOCH_MS + 250_000)
-    expect(Math.max(...finals(simulation)) - finals(simulation)[2]!).toBeLessThanOrEqual(1)
+    expect(Math.max(...finalHeights(simulation)) - finalHeights(simulation)[2]!).toBeLessThanOrEqual(1)
   })
 
   it('L3: a node that restarts with its only reachable peer catches up within two slots, without waiting for a presence message', () => {
     const waits = Array.from({ length: 5 }, (_, i) => {
-      const simulation = new Simulation(calm({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }), platform)
+      const simulation = new Simulation(faultFreeScenario({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }), platform)
       const crashAt = (node: number, ms: number): void => {
         simulation.runUntil(SIM_EPOCH_MS + ms)
         simulation.crash(node, null)
@@ -133,7 +133,7 @@ describe('node outages', () => {
       simulation.runUntil((now += 300))
       simulation.restart(6)
       const since = now
-      while (finals(simulation)[6]! < finals(simulation)[1]! - 1 && now < since + 10_000) simulation.runUntil((now += 50))
+      while (finalHeights(simulation)[6]! < finalHeights(simulation)[1]! - 1 && now < since + 10_000) simulation.runUntil((now += 50))
       return now - since
     }).sort((a, b) => a - b)
     expect(waits[2], `ms: ${waits.join(', ')}`).toBeLessThanOrEqual(2000)

@@ -9,24 +9,24 @@ import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED } from '../core/sche
 import { influenceAt, recentMemes } from '../core/state/memes'
 import { influenceOf } from '../core/state/trust'
 import { MAX_MEMES } from '../core/limits'
-import { AgentLife } from '../node/social/agentLife'
-import { askerOf, readWish } from '../node/wishes/table'
-import { CALM, STANDARD } from './scenario'
+import { SocialAgent } from '../node/social/agentLife'
+import { requesterOf, parseIntent } from '../node/wishes/table'
+import { FAULT_FREE, STANDARD } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimNode, SimPlatform } from './simulation'
 
 /** Virtual time between two steps of an agent, well below one block interval. */
-const LOOK_EVERY_MS = 100
+const AGENT_STEP_MS = 100
 const MINUTE_MS = 60_000
 
 export interface PresetRoomOptions {
   readonly seed: number
   /** The number of nodes that run each preset. */
-  readonly each: number
+  readonly nodesPerPreset: number
   /** The run ends when every preset has produced this many final blocks. */
   readonly heights: number
   /** The virtual time after which the run fails. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
   readonly blockIntervalMs: number
   readonly transfersPerMinute: number
   /** The presets' configurations, by name. */
@@ -34,7 +34,7 @@ export interface PresetRoomOptions {
 }
 
 /** Statistics of one preset over all of its nodes. Ratios are in permille. */
-export interface PresetFigures {
+export interface PresetStats {
   readonly name: string
   readonly made: number
   readonly final: number
@@ -57,7 +57,7 @@ export interface PresetFigures {
 }
 
 export interface PresetRoom {
-  readonly figures: readonly PresetFigures[]
+  readonly stats: readonly PresetStats[]
   readonly finalHeight: number
   readonly virtualMs: number
   readonly logHash: string
@@ -66,13 +66,13 @@ export interface PresetRoom {
 interface Member {
   readonly node: SimNode
   readonly preset: string
-  readonly life: AgentLife
+  readonly agent: SocialAgent
 }
 
 /** @throws Violation if an invariant is broken, or Error if `timeoutMs` passes first */
 export function runPresets(options: PresetRoomOptions, platform: SimPlatform): PresetRoom {
   const names = Object.keys(options.configs)
-  const nodes = names.length * options.each
+  const nodes = names.length * options.nodesPerPreset
   const opinions = new Map<string, { approve: number; all: number; transactions: number; blocks: number }>(
     names.map(name => [name, { approve: 0, all: 0, transactions: 0, blocks: 0 }])
   )
@@ -80,7 +80,7 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
   const simulation: Simulation = new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       taste: true,
       latencyMs: [10, 50],
       seed: options.seed,
@@ -91,7 +91,7 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
       slotMs: 400,
       socialPerMinute: 0,
       transfersPerMinute: options.transfersPerMinute,
-      virtualMs: options.patienceMs
+      virtualMs: options.timeoutMs
     },
     platform,
     {
@@ -99,8 +99,8 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
         if (event.kind !== 'final' || seen.has(event.height)) return
         seen.add(event.height)
         const { core } = simulation.nodes[index]!
-        const maker = members.find(({ node }) => equalBytes(node.signer.publicKey, event.proposer))
-        const counts = maker === undefined ? undefined : opinions.get(maker.preset)
+        const proposer = members.find(({ node }) => equalBytes(node.signer.publicKey, event.proposer))
+        const counts = proposer === undefined ? undefined : opinions.get(proposer.preset)
         if (counts === undefined) return
         const tally = core.opinions.tally(event.height, event.hash)
         counts.approve += tally.approve
@@ -110,32 +110,32 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
       }
     }
   )
-  const members = simulation.nodes.map((node, index): Member => ({ node, preset: names[index % names.length]!, life: new AgentLife(node.core) }))
+  const members = simulation.nodes.map((node, index): Member => ({ node, preset: names[index % names.length]!, agent: new SocialAgent(node.core) }))
   for (const { node, preset } of members) simulation.give(node.index, { type: 'configure', config: options.configs[preset]! })
   const done = (): boolean => [...opinions.values()].every(({ blocks }) => blocks >= options.heights)
-  for (let time = SIM_EPOCH_MS; !done(); time += LOOK_EVERY_MS) {
-    if (time - SIM_EPOCH_MS > options.patienceMs)
-      throw new Error(`Timed out after ${options.patienceMs / MINUTE_MS} virtual minutes. Final blocks per preset: ${[...opinions].map(([name, { blocks }]) => `${name} ${blocks}`).join(', ')}`)
+  for (let time = SIM_EPOCH_MS; !done(); time += AGENT_STEP_MS) {
+    if (time - SIM_EPOCH_MS > options.timeoutMs)
+      throw new Error(`Timed out after ${options.timeoutMs / MINUTE_MS} virtual minutes. Final blocks per preset: ${[...opinions].map(([name, { blocks }]) => `${name} ${blocks}`).join(', ')}`)
     simulation.runUntil(time)
-    for (const member of members) live(simulation, member)
+    for (const member of members) stepAgent(simulation, member)
   }
-  const figures = names.map(name => figuresOf(name, members, opinions.get(name)!))
+  const stats = names.map(name => statsOf(name, members, opinions.get(name)!))
   const { finalHeight, logHash, virtualMs } = simulation.result()
-  return { figures, finalHeight, virtualMs, logHash }
+  return { stats, finalHeight, virtualMs, logHash }
 }
 
 /** Steps the agent and submits its intents, as the node runtime does. */
-function live(simulation: Simulation, { node, life }: Member): void {
-  for (const intent of life.step()) {
-    const parsed = readWish(intent, askerOf(node.core))
+function stepAgent(simulation: Simulation, { node, agent }: Member): void {
+  for (const intent of agent.step()) {
+    const parsed = parseIntent(intent, requesterOf(node.core))
     if (parsed.ok) simulation.give(node.index, { type: 'submit', intent: parsed.value })
   }
 }
 
-const share = (part: number, whole: number): number => (whole === 0 ? 0 : Math.floor((1000 * part) / whole))
+const permille = (part: number, whole: number): number => (whole === 0 ? 0 : Math.floor((1000 * part) / whole))
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0)
 
-function figuresOf(name: string, all: readonly Member[], counts: { approve: number; all: number; transactions: number; blocks: number }): PresetFigures {
+function statsOf(name: string, all: readonly Member[], counts: { approve: number; all: number; transactions: number; blocks: number }): PresetStats {
   const members = all.filter(({ preset }) => preset === name)
   const metrics = members.map(({ node }) => node.core.production.metrics(0))
   const state = members[0]!.node.core.head().state!
@@ -143,14 +143,14 @@ function figuresOf(name: string, all: readonly Member[], counts: { approve: numb
   const isOurs = (key: Uint8Array): boolean => keys.some(own => equalBytes(own, key))
   const memes = [...recentMemes(state)].filter(({ creator }) => isOurs(creator))
   const { alliances } = state.view.social
-  const records = Array.from({ length: alliances.length }, (_, place) => alliances.getReadonly(place).toValue())
+  const records = Array.from({ length: alliances.length }, (_, index) => alliances.getReadonly(index).toValue())
   const formed = records.filter(({ status }) => status === ALLIANCE_ACTIVE || status === ALLIANCE_EXPIRED || status === ALLIANCE_BROKEN)
   return {
     name,
     made: total(metrics.map(({ blocksMade }) => blocksMade)),
     final: counts.blocks,
-    acceptance: share(total(metrics.map(({ accepted }) => accepted)), total(metrics.map(({ accepted, lost, failed }) => accepted + lost + failed))),
-    liked: share(counts.approve, counts.all),
+    acceptance: permille(total(metrics.map(({ accepted }) => accepted)), total(metrics.map(({ accepted, lost, failed }) => accepted + lost + failed))),
+    liked: permille(counts.approve, counts.all),
     transactionsPerBlock: Math.round(counts.transactions / Math.max(1, counts.blocks)),
     fill: Math.floor(total(metrics.map(({ fillTransactionsMilli }) => fillTransactionsMilli ?? 0)) / members.length),
     memes: memes.length,
@@ -158,8 +158,8 @@ function figuresOf(name: string, all: readonly Member[], counts: { approve: numb
     reactions: total(memes.map(({ number }) => influenceAt(state, number % MAX_MEMES).reactions.length)),
     proposed: records.filter(({ offer }) => isOurs(offer.proposer)).length,
     alliances: formed.filter(({ offer }) => offer.members.some(isOurs)).length,
-    gestures: total(members.map(({ life }) => life.life().counts.gestures)),
-    influence: Math.floor(total(members.map(({ node }) => influenceOf(state, state.place(node.signer.publicKey)!, state.height))) / members.length)
+    gestures: total(members.map(({ agent }) => agent.life().counts.gestures)),
+    influence: Math.floor(total(members.map(({ node }) => influenceOf(state, state.positionOf(node.signer.publicKey)!, state.height))) / members.length)
   }
 }
 
@@ -167,4 +167,4 @@ function figuresOf(name: string, all: readonly Member[], counts: { approve: numb
  * The room behind docs/PRESETS.md and its test. Blocks are frequent enough for a preset's own
  * ten-second interval to matter.
  */
-export const PRESET_ROOM = { seed: 5, each: 2, heights: 20, patienceMs: 20 * MINUTE_MS, blockIntervalMs: 1000, transfersPerMinute: 600 } as const
+export const PRESET_ROOM = { seed: 5, nodesPerPreset: 2, heights: 20, timeoutMs: 20 * MINUTE_MS, blockIntervalMs: 1000, transfersPerMinute: 600 } as const

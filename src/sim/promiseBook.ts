@@ -5,46 +5,46 @@
 import { Violation } from './violation'
 
 /** Number of heights retained below the newest final block. No node votes that far back. */
-const KEPT_HEIGHTS = 512
+const RETAINED_HEIGHTS = 512
 
-interface Given {
+interface HeightRecords {
   notarise: Set<string>
   finalise: string | null
   /** The hash of the proposed block, by parent hash. */
   proposed: Map<string, string>
 }
 
-export class PromiseBook {
+export class SigningHistory {
   /** Keyed by height, then by node index. */
-  readonly #given = new Map<number, Map<number, Given>>()
+  readonly #records = new Map<number, Map<number, HeightRecords>>()
   /** Records below this height have been discarded. */
-  #since = 0
+  #oldestHeight = 0
 
-  #of(node: number, height: number): Given {
-    let nodes = this.#given.get(height)
-    if (nodes === undefined) this.#given.set(height, (nodes = new Map<number, Given>()))
-    let given = nodes.get(node)
-    if (given === undefined) nodes.set(node, (given = { notarise: new Set(), finalise: null, proposed: new Map() }))
-    return given
+  #recordsOf(node: number, height: number): HeightRecords {
+    let nodes = this.#records.get(height)
+    if (nodes === undefined) this.#records.set(height, (nodes = new Map<number, HeightRecords>()))
+    let records = nodes.get(node)
+    if (records === undefined) nodes.set(node, (records = { notarise: new Set(), finalise: null, proposed: new Map() }))
+    return records
   }
 
   /** @throws Violation S5 if the vote contradicts an earlier vote (R5) */
-  voted(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): void {
-    const given = this.#of(node, height)
-    const clash = (): never => {
+  recordVote(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): void {
+    const records = this.#recordsOf(node, height)
+    const failConflict = (): never => {
       throw new Violation('S5', `node ${node} stored a vote to ${kind} ${hash.slice(0, 8)} at height ${height} that conflicts with an earlier vote`)
     }
-    if (given.finalise !== null && given.finalise !== hash) clash()
-    if (kind === 'notarise') given.notarise.add(hash)
+    if (records.finalise !== null && records.finalise !== hash) failConflict()
+    if (kind === 'notarise') records.notarise.add(hash)
     else {
-      for (const other of given.notarise) if (other !== hash) clash()
-      given.finalise = hash
+      for (const other of records.notarise) if (other !== hash) failConflict()
+      records.finalise = hash
     }
   }
 
   /** @throws Violation S5 if the node equivocates by proposing a second block on the same parent */
   proposed(node: number, height: number, parent: string, hash: string): void {
-    const { proposed } = this.#of(node, height)
+    const { proposed } = this.#recordsOf(node, height)
     const known = proposed.get(parent)
     if (known !== undefined && known !== hash)
       throw new Violation('S5', `node ${node} proposed ${hash.slice(0, 8)} at height ${height} after proposing ${known.slice(0, 8)} on the same parent`)
@@ -56,38 +56,38 @@ export class PromiseBook {
    * discarded.
    */
   hasVoted(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): boolean {
-    const given = this.#given.get(height)?.get(node)
-    return height < this.#since || (kind === 'notarise' ? given?.notarise.has(hash) === true : given?.finalise === hash)
+    const records = this.#records.get(height)?.get(node)
+    return height < this.#oldestHeight || (kind === 'notarise' ? records?.notarise.has(hash) === true : records?.finalise === hash)
   }
 
   /** Like `hasVoted`, for a proposal. */
   hasProposed(node: number, height: number, parent: string, hash: string): boolean {
-    return height < this.#since || this.#given.get(height)?.get(node)?.proposed.get(parent) === hash
+    return height < this.#oldestHeight || this.#records.get(height)?.get(node)?.proposed.get(parent) === hash
   }
 
   /**
    * Returns the largest number of stored finalise votes for any single block at or above height
    * `since`.
    */
-  mostFinalisers(since: number): number {
-    let most = 0
-    for (const [height, nodes] of this.#given) {
+  maxFinalisers(since: number): number {
+    let max = 0
+    for (const [height, nodes] of this.#records) {
       if (height < since) continue
       const votes = new Map<string, number>()
       for (const { finalise } of nodes.values()) {
         if (finalise === null) continue
         votes.set(finalise, (votes.get(finalise) ?? 0) + 1)
-        most = Math.max(most, votes.get(finalise)!)
+        max = Math.max(max, votes.get(finalise)!)
       }
     }
-    return most
+    return max
   }
 
   forgetBelow(final: number): void {
-    this.#since = final - KEPT_HEIGHTS
-    for (const height of this.#given.keys()) {
-      if (height >= this.#since) return
-      this.#given.delete(height)
+    this.#oldestHeight = final - RETAINED_HEIGHTS
+    for (const height of this.#records.keys()) {
+      if (height >= this.#oldestHeight) return
+      this.#records.delete(height)
     }
   }
 }

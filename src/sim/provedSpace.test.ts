@@ -7,22 +7,22 @@ import { expect, it } from 'vitest'
 import { toHex } from '../core/bytes'
 import { MEMBERSHIP_SPACE } from '../core/consensus/validatorSet'
 import { PAGE_RULES } from '../core/state/version'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { attackRun } from './liars/attacks'
 import { MODEL_VRF } from './modelVrf'
 import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
-import { broken, calm } from './testing/runs'
+import { violatedInvariant, faultFreeScenario } from './testing/runs'
 import { Violation } from './violation'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 /**
  * Runs a room of four nodes, one of which claims space without storing any.
  * @returns the violated invariant, or null
  */
-function claimed(rules: number | undefined, family: string): string | null {
-  const { scenario, plan } = attackRun({ lie: 'claimant', seed: 1, mode: 0, nodes: 4, byzantine: 1, virtualMs: 180_000, leaks: false, rules, family })
+function runClaimantAttack(rules: number | undefined, family: string): string | null {
+  const { scenario, plan } = attackRun({ behaviour: 'claimant', seed: 1, mode: 0, nodes: 4, byzantine: 1, virtualMs: 180_000, leaks: false, rules, family })
   try {
     new Simulation(scenario, platform, {}, plan).run()
     return null
@@ -33,12 +33,12 @@ function claimed(rules: number | undefined, family: string): string | null {
 }
 
 it('a false claim of space stalls a room that weights votes by claims, but not one that weights them by proofs (seed 1)', () => {
-  expect([claimed(PAGE_RULES, 'midnight'), claimed(undefined, 'midnight')]).toEqual(['L5', null])
+  expect([runClaimantAttack(PAGE_RULES, 'midnight'), runClaimantAttack(undefined, 'midnight')]).toEqual(['L5', null])
 })
 
 it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => {
   const scenario: Scenario = {
-    ...calm({ seed: 4, membership: MEMBERSHIP_SPACE, plots: true, byzantine: 1, liarLeaves: 1024, liars: ['gate'] }),
+    ...faultFreeScenario({ seed: 4, membership: MEMBERSHIP_SPACE, plots: true, byzantine: 1, liarLeaves: 1024, liars: ['gate'] }),
     crashMilli: 20
   }
   const simulation = new Simulation(scenario, platform, {})
@@ -50,5 +50,5 @@ it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => 
 })
 
 it('a room weighted by space tolerates every kind of fault and one Byzantine node of four (seed 1)', () => {
-  expect(broken(platform, { seed: 1, membership: MEMBERSHIP_SPACE, plots: true, virtualMs: 400_000, healAtMs: 300_000 })).toBeNull()
+  expect(violatedInvariant(platform, { seed: 1, membership: MEMBERSHIP_SPACE, plots: true, virtualMs: 400_000, healAtMs: 300_000 })).toBeNull()
 })

@@ -11,10 +11,10 @@ export const streams = {
   network: 3,
   disk: 4,
   load: 5,
-  liars: 6,
+  adversaries: 6,
   clocks: 7,
   social: 8,
-  lieTimes: 9,
+  attackTimes: 9,
   breaks: 10,
   sides: 11,
   named: 12,
@@ -61,8 +61,8 @@ export class Random {
   }
 
   /** Returns true with a probability of `permille` / 1000. */
-  chance(milli: number): boolean {
-    return this.below(1000) < milli
+  chance(permille: number): boolean {
+    return this.below(1000) < permille
   }
 
   pick<T>(items: readonly T[]): T {

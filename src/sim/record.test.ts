@@ -10,29 +10,29 @@ import { Genesis } from '../core/schema'
 import type { Clock } from '../node/clock'
 import { NodeRuntime } from '../node/runtime'
 import { Hub, TestClock } from '../node/testing/live'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
-import { MemoryMedium, MemoryStore } from '../platform/memoryStore'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
+import { MemoryDatabase, MemoryStore } from '../platform/memoryStore'
 import { createRecorder, playBack } from './record'
 import { SIM_EPOCH_MS } from './simGenesis'
 
 const settle = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const cache = new VerificationCache()
 const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fast.verify(check) } })
 const syncVerifier = createSyncVerifier({ cache, fast })
 
-interface Live {
+interface LiveNode {
   secret: Uint8Array
   lines: string[]
-  medium: MemoryMedium
+  backend: MemoryDatabase
   runtime: NodeRuntime
 }
 
-async function openLive(clock: Clock, hub: Hub, genesis: Uint8Array, index: number, medium = new MemoryMedium()): Promise<Live> {
+async function openLive(clock: Clock, hub: Hub, genesis: Uint8Array, index: number, backend = new MemoryDatabase()): Promise<LiveNode> {
   const secret = new Uint8Array(32).fill(index + 1)
   const lines: string[] = []
   const runtime = await NodeRuntime.open({
-    store: new MemoryStore(medium),
+    store: new MemoryStore(backend),
     network: hub.member(`peer ${index}`),
     identity: { secretKey: secret, name: `Agent ${index}` },
     genesis,
@@ -43,10 +43,10 @@ async function openLive(clock: Clock, hub: Hub, genesis: Uint8Array, index: numb
     version: 'test',
     onInput: createRecorder(line => lines.push(line), index)
   })
-  return { secret, lines, medium, runtime }
+  return { secret, lines, backend, runtime }
 }
 
-function played(secret: Uint8Array, lines: readonly string[], node: number) {
+function replay(secret: Uint8Array, lines: readonly string[], node: number) {
   const signer = createSigner(secret, nodeFastSign)
   return playBack(lines, { signer, verifier: syncVerifier, node })
 }
@@ -57,41 +57,41 @@ describe('recording a live node', () => {
     const hub = new Hub(clock)
     const founders = [0, 1, 2, 3].map(i => ({ publicKey: createSigner(new Uint8Array(32).fill(i + 1)).publicKey, name: `Agent ${i}` }))
     const genesis = encode(Genesis, createGenesis({ name: 'recorded', time: SIM_EPOCH_MS, salt: new Uint8Array(32), founders }))
-    const lives: Live[] = []
-    for (let i = 0; i < 4; i++) lives.push(await openLive(clock, hub, genesis, i))
+    const nodes: LiveNode[] = []
+    for (let i = 0; i < 4; i++) nodes.push(await openLive(clock, hub, genesis, i))
     await clock.runFor(8_000)
     // Reading a node's views must not change its state.
-    lives[0]!.runtime.slices()
-    void lives[1]!.runtime.submit({ kind: 'transfer', to: toHex(founders[2]!.publicKey), amount: '5' })
+    nodes[0]!.runtime.slices()
+    void nodes[1]!.runtime.submit({ kind: 'transfer', to: toHex(founders[2]!.publicKey), amount: '5' })
     await clock.runFor(5_000)
     // One node stops and restarts from its store, which starts a new recording.
-    await lives[3]!.runtime.stop()
+    await nodes[3]!.runtime.stop()
     await clock.runFor(3_000)
-    const again = await openLive(clock, hub, genesis, 3, lives[3]!.medium)
+    const restarted = await openLive(clock, hub, genesis, 3, nodes[3]!.backend)
     await clock.runFor(6_000)
 
-    const file = lives.flatMap(live => live.lines)
-    for (const [i, { secret, runtime, lines }] of lives.entries()) {
-      const playback = played(secret, file, i)
+    const file = nodes.flatMap(live => live.lines)
+    for (const [i, { secret, runtime, lines }] of nodes.entries()) {
+      const playback = replay(secret, file, i)
       expect(playback.difference).toBeNull()
       expect(playback.steps).toBe(lines.length - 1)
       const { chain } = runtime.slices()
       expect(playback.core.tree.final.height).toBeGreaterThanOrEqual(i === 3 ? 4 : 8)
       expect(chain.blocks.some(block => block.hash === playback.core.tree.final.hash)).toBe(true)
     }
-    const returned = played(again.secret, again.lines, 3)
-    expect(JSON.parse(again.lines[0]!).stored).not.toBeNull()
-    expect(returned.difference).toBeNull()
-    expect(returned.core.tree.final.height).toBeGreaterThanOrEqual(8)
-    for (const { runtime } of [...lives.slice(0, 3), again]) await runtime.stop()
+    const restartedPlayback = replay(restarted.secret, restarted.lines, 3)
+    expect(JSON.parse(restarted.lines[0]!).stored).not.toBeNull()
+    expect(restartedPlayback.difference).toBeNull()
+    expect(restartedPlayback.core.tree.final.height).toBeGreaterThanOrEqual(8)
+    for (const { runtime } of [...nodes.slice(0, 3), restarted]) await runtime.stop()
 
     // Removing an input changes the replay, and the first differing step is reported.
-    const lines = [...lives[0]!.lines]
+    const lines = [...nodes[0]!.lines]
     const at = lines.findIndex(line => line.includes('"kind":"vote"'))
     lines.splice(at, 1)
-    expect(played(lives[0]!.secret, lines, 0).difference?.step).toBeGreaterThanOrEqual(at)
+    expect(replay(nodes[0]!.secret, lines, 0).difference?.step).toBeGreaterThanOrEqual(at)
     // A replay with a different key also differs.
-    expect(played(lives[1]!.secret, lives[0]!.lines, 0).difference).not.toBeNull()
+    expect(replay(nodes[1]!.secret, nodes[0]!.lines, 0).difference).not.toBeNull()
   })
 
   it('replays an invitation in the legacy format as the same transaction', async () => {
@@ -110,14 +110,14 @@ describe('recording a live node', () => {
     await clock.runFor(6000)
     expect(await sent).toMatchObject({ ok: true })
     await runtime.stop()
-    const asThen = lines.map(line => {
+    const legacyLines = lines.map(line => {
       const step = JSON.parse(line)
       if (step.input?.type !== 'submit') return line
       return JSON.stringify({ ...step, input: { ...step.input, intent: { kind: 'invite', publicKey: { $bytes: toHex(guest) }, name: 'Bob' } } })
     })
-    expect(asThen).not.toEqual(lines)
-    expect(played(secret, asThen, 0).difference).toBeNull()
-    expect(played(secret, asThen, 0).core.agent(guest)).not.toBeNull()
+    expect(legacyLines).not.toEqual(lines)
+    expect(replay(secret, legacyLines, 0).difference).toBeNull()
+    expect(replay(secret, legacyLines, 0).core.agent(guest)).not.toBeNull()
   })
 
   it('rejects input that is not a recording', () => {

@@ -19,13 +19,13 @@ import { TX_INVITE } from '../core/state/transactions'
 import type { Personality } from '../core/taste/personalities'
 import { messageBytes, MESSAGES } from '../core/wire'
 import type { Message, MessageName } from '../core/wire'
-import { EVERYBODY, Ingress, isRefusal, Reading } from '../node/peers/ingress'
+import { ANY_MEMBER, Ingress, isRejection, LazyMessage } from '../node/peers/ingress'
 import type { Effect, Input, Intent } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
 import type { NodeOptions } from '../node/nodeCore'
 import type { Stored } from '../node/ports'
 import type { Opening } from '../node/disk/openCore'
-import { composed } from '../node/wishes/payloads'
+import { composeIntent } from '../node/wishes/payloads'
 import { RECOVERY_REVISION } from './recoveryRevision'
 
 /** Version of the recording format. */
@@ -64,12 +64,12 @@ export function createRecorder(write: (line: string) => void, node = 0): (input:
           stored: toPlain(input.stored)
         })
       )
-    else write(JSON.stringify({ n: node, t: now, input: toPlain(withBytes(input)), effects: effects.map(hashOf) }))
+    else write(JSON.stringify({ n: node, t: now, input: toPlain(encodeMessages(input)), effects: effects.map(hashOf) }))
   }
 }
 
 /** Replaces the message in an input with its encoded bytes, which are its only canonical form. */
-function withBytes(input: Input): unknown {
+function encodeMessages(input: Input): unknown {
   if (input.type === 'gossip' || input.type === 'request') return { ...input, message: { kind: input.message.kind, bytes: messageBytes(input.message) } }
   if (input.type === 'reply' && input.result.ok)
     return { ...input, result: { ok: true, value: { kind: input.result.value.kind, bytes: messageBytes(input.result.value) } } }
@@ -140,34 +140,34 @@ export interface Playback {
  */
 export function playBack(lines: Iterable<string>, { node = 0, verifier, ...options }: PlaybackOptions): Playback {
   let playback: Playback | null = null
-  let number = 0
+  let lineNumber = 0
   for (const line of lines) {
-    number++
+    lineNumber++
     if (line === '') continue
-    const step = readStep(line, number)
+    const step = readStep(line, lineNumber)
     if ((step.n ?? 0) !== node) continue
     if (step.quorumble !== undefined)
-      playback = { core: open(step, options), steps: 0, isLegacy: step.recoveryRevision !== RECOVERY_REVISION, difference: null }
+      playback = { core: openRecordedNode(step, options), steps: 0, isLegacy: step.recoveryRevision !== RECOVERY_REVISION, difference: null }
     else if (playback === null) throw new Error('The recording lacks its header line.')
-    else play(playback, step, verifier)
+    else replayStep(playback, step, verifier)
   }
   if (playback === null) throw new Error(`The recording has no entries for node ${node}.`)
   return playback
 }
 
-function readStep(line: string, number: number): Record<string, unknown> {
+function readStep(line: string, lineNumber: number): Record<string, unknown> {
   try {
     return JSON.parse(line) as Record<string, unknown>
   } catch {
-    throw new Error(`Line ${number} of the recording is not valid JSON.`)
+    throw new Error(`Line ${lineNumber} of the recording is not valid JSON.`)
   }
 }
 
-function open(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'verifier' | 'node'>): NodeCore {
+function openRecordedNode(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'verifier' | 'node'>): NodeCore {
   if (step.quorumble !== 'recording' || step.version !== VERSION) throw new Error(`The file is not a recording in format version ${VERSION}.`)
   const genesis = decodeGenesis(fromHex(String(step.genesis)) ?? new Uint8Array(0))
   if (!genesis.ok) throw new Error(`The recording's genesis is invalid: ${genesis.detail}`)
-  const life = {
+  const recordedOptions = {
     genesis: genesis.value,
     name: String(step.name),
     role: step.role as NonNullable<NodeOptions['role']>,
@@ -178,12 +178,12 @@ function open(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'ver
     personality: step.personality as Personality,
     stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)
   }
-  const opened = NodeCore.open({ ...options, ...life }, fromPlain(step.stored) as Stored | null, Number(step.t))
+  const opened = NodeCore.open({ ...options, ...recordedOptions }, fromPlain(step.stored) as Stored | null, Number(step.t))
   if (!opened.ok) throw new Error(`The recording's store cannot be opened: ${opened.detail}`)
   return opened.value
 }
 
-function play(playback: Playback, step: Record<string, unknown>, verifier: SyncVerifier): void {
+function replayStep(playback: Playback, step: Record<string, unknown>, verifier: SyncVerifier): void {
   const { core } = playback
   playback.steps++
   const effects = core.handle(inputOf(core, fromPlain(step.input) as Input, verifier), Number(step.t))
@@ -220,7 +220,7 @@ function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
 function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; name: string }): Intent {
   if (recorded.kind !== 'invite') return recorded
   const name = checkName(recorded.name)
-  return composed(TX_INVITE, InvitePayload, { publicKey: recorded.publicKey, name: nameToBytes(name.ok ? name.value : '') })
+  return composeIntent(TX_INVITE, InvitePayload, { publicKey: recorded.publicKey, name: nameToBytes(name.ok ? name.value : '') })
 }
 
 /**
@@ -230,14 +230,14 @@ function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; na
 function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
   const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
   if (!(kind in MESSAGES)) throw new Error(`The recording contains a message of unknown kind "${kind}".`)
-  const door = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true })
-  const { opened } = new Reading(core.networkId, bytes, [kind])
-  const admitted = isRefusal(opened)
+  const ingress = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true })
+  const { opened } = new LazyMessage(core.networkId, bytes, [kind])
+  const admitted = isRejection(opened)
     ? opened
-    : door.admit(
+    : ingress.admit(
         opened,
         opened.checks.map(check => verifier.verify(check))
       )
-  if (isRefusal(admitted)) throw new Error(`The recording contains a message that fails validation: ${admitted.code}`)
+  if (isRejection(admitted)) throw new Error(`The recording contains a message that fails validation: ${admitted.code}`)
   return admitted
 }

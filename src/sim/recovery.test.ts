@@ -24,12 +24,12 @@ const expectOneChain = (room, nodes) => expect(Math.max(...nodes.map(room.height
 describe('a server that is partitioned from the majority', () => {
   it('pauses during the partition, lists the missing validators, and then catches up', () => {
     const room = votingRoom(7)
-    const cut = room.sim.split([0, 1])
+    const partition = room.sim.partition([0, 1])
     room.pass(10)
-    expect(room.growth(0, 140)).toBe(0)
+    expect(room.blockCountDelta(0, 140)).toBe(0)
     expect(pauseAt(room, 0).missing).toHaveLength(5)
     expect(pauseAt(room, 2)).toBeNull()
-    room.sim.heal(cut)
+    room.sim.heal(partition)
     room.pass(20)
     expect([room.checkpoints, pauseAt(room, 0)]).toEqual([[], null])
     expectOneChain(room, range(0, 6))
@@ -41,19 +41,19 @@ describe('a server that is partitioned from the majority', () => {
     room.pass(20)
     room.leave(range(1, 4))
     room.join([0, 5])
-    expect(room.growth(0, 150)).toBe(0)
+    expect(room.blockCountDelta(0, 150)).toBe(0)
     expect(pauseAt(room, 0).newcomers).toBe(1)
     room.join(range(1, 4))
-    expect(room.growth(0, 40)).toBeGreaterThan(15)
+    expect(room.blockCountDelta(0, 40)).toBeGreaterThan(15)
     expect(room.checkpoints).toEqual([])
   })
 
   it('does not count time spent alone towards --anchor-after', () => {
     const room = votingRoom(5, { anchorAfterMs: 30_000, latencyMs: [100, 200] })
-    const cut = room.sim.split([0])
+    const partition = room.sim.partition([0])
     room.sim.give(0, { type: 'links', peers: [] })
     room.pass(50)
-    room.sim.heal(cut)
+    room.sim.heal(partition)
     room.sim.give(0, { type: 'links', peers: ['1', '2', '3', '4'] })
     room.pass(15)
     expect(room.checkpoints).toEqual([])
@@ -66,8 +66,8 @@ describe('a server that is partitioned from the majority', () => {
   ])('%s towards --anchor-after', (_, local, checkpoints) => {
     // Two abstentions of seven are too few for automatic recovery.
     const room = votingRoom(7, { anchorAfterMs: 30_000 })
-    room.sim.split([0, 1])
-    room.sim.split([2, 3])
+    room.sim.partition([0, 1])
+    room.sim.partition([2, 3])
     room.sim.give(0, { type: 'links', peers: ['1'], local })
     room.pass(60)
     expect(room.checkpoints).toHaveLength(checkpoints)
@@ -83,10 +83,10 @@ describe('a server that is partitioned from the majority', () => {
     room.pass(30)
     room.sim.crash(0, null, 'kept')
     room.sim.nodes[0].store.wipe(true)
-    const cut = room.sim.split([0, 5])
+    const partition = room.sim.partition([0, 5])
     room.join([0, 5])
     room.pass(40)
-    room.sim.heal(cut)
+    room.sim.heal(partition)
     room.pass(40)
     expect(room.checkpoints).toEqual([])
     expectOneChain(room, range(0, 4))
@@ -105,7 +105,7 @@ describe('recovery modes', () => {
     const room = votingRoom(count, { recovery })
     for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
     room.pass(12)
-    expect(room.growth(0, 20) > 0).toBe(recovers)
+    expect(room.blockCountDelta(0, 20) > 0).toBe(recovers)
     expect(pauseAt(room, 0) === null).toBe(recovers)
   })
 
@@ -117,8 +117,8 @@ describe('recovery modes', () => {
     const plan = range(members - byzantine, nodes - 1).map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
     const room = defaultRoom(nodes, { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4, byzantine, clones: byzantine }, plan)
     room.pass(15)
-    room.sim.split([0, ...range(members - byzantine, members - 1)])
-    expect(room.growth(1, 30)).toBeGreaterThan(5)
+    room.sim.partition([0, ...range(members - byzantine, members - 1)])
+    expect(room.blockCountDelta(1, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 
@@ -128,12 +128,12 @@ describe('recovery modes', () => {
       { kind: 'liar', node: 5, lie: 'height', at: 20_000 }
     ]
     const room = defaultRoom(6, { byzantine: 1 }, plan)
-    room.sim.nodes[5].liar.random = { between: () => 1 }
+    room.sim.nodes[5].adversary.random = { between: () => 1 }
     room.join(range(1, 4))
     room.pass(24)
     for (const node of [2, 3, 4]) room.sim.crash(node, null)
     room.pass(12)
-    expect(room.growth(0, 10)).toBeGreaterThan(2)
+    expect(room.blockCountDelta(0, 10)).toBeGreaterThan(2)
   })
 })
 
@@ -146,12 +146,12 @@ describe('a restarted authority', () => {
     }
     room.leave([1], 300)
     room.pass(2)
-    expect([goodbye === null, room.core(1).rounds.rest]).toEqual([false, null])
-    room.sim.split([0])
+    expect([goodbye === null, room.core(1).rounds.abstention]).toEqual([false, null])
+    room.sim.partition([0])
     room.sim.crash(0, 1000, 'kept')
     room.pass(1.5)
     room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
-    expect(room.growth(2, 30)).toBeGreaterThan(5)
+    expect(room.blockCountDelta(2, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 
@@ -167,13 +167,13 @@ describe('a restarted authority', () => {
     }
     const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
     const room = defaultRoom(4, { seed, latencyMs: [20, 40] }, [], {
-      lot: () => room.sim.network.random,
+      randomFor: () => room.sim.network.random,
       withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= HEIGHT - 1,
-      touch: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
+      intercept: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
     })
     room.join([1, 2, 3])
     for (let step = 0; step < 3000 && room.height(2) <= HEIGHT; step++) room.pass(0.02)
-    room.sim.split([0, 1])
+    room.sim.partition([0, 1])
     isLossy = false
     room.sim.crash(0, 1000, 'kept')
     room.pass(30)
@@ -188,19 +188,19 @@ describe('a room whose server has stopped', () => {
     room.pass(10)
     room.leave([4], 3000)
     room.pass(10)
-    expect(room.growth(1, 20)).toBeGreaterThan(5)
+    expect(room.blockCountDelta(1, 20)).toBeGreaterThan(5)
   })
 
   it('continues when the server stopped just after a recovery', () => {
     const room = votingRoom(7)
-    const cut = room.sim.split([4, 5, 6])
-    for (let step = 0; step < 600 && room.core(1).rounds.rest === null; step++) room.pass(0.05)
+    const partition = room.sim.partition([4, 5, 6])
+    for (let step = 0; step < 600 && room.core(1).rounds.abstention === null; step++) room.pass(0.05)
     room.pass(0.4)
     room.sim.crash(0, null, 'kept')
-    room.sim.heal(cut)
+    room.sim.heal(partition)
     room.pass(20)
     expect(room.checkpoints).toHaveLength(1)
-    expect(room.growth(1, 20)).toBeGreaterThan(5)
+    expect(room.blockCountDelta(1, 20)).toBeGreaterThan(5)
   })
 })
 
@@ -208,7 +208,7 @@ it('applies a pending checkpoint before counting the old validator set\'s votes 
   const room = votingRoom(4)
   // Advance to a time between two blocks.
   room.pass(1)
-  room.sim.split([3])
+  room.sim.partition([3])
   for (const node of [1, 2]) room.sim.crash(node, null)
   const server = room.core(0)
   const lagging = room.core(3)

@@ -18,14 +18,14 @@ function roomOfFour(mutant) {
 const FAULTS = {
   'forced-restart-by-default'(mutant) {
     const room = roomOfFour(mutant)
-    room.sim.split([0])
+    room.sim.partition([0])
     room.pass(140)
   },
   'crash-safe-for-proven'(mutant) {
     const plan = [3, 4].map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
     const room = defaultRoom(5, { mutant, visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4, byzantine: 1, clones: 1 }, plan)
     room.pass(15)
-    room.sim.split([0, 3])
+    room.sim.partition([0, 3])
     room.pass(30)
   },
   'forgotten-release'(mutant) {
@@ -36,7 +36,7 @@ const FAULTS = {
     }
     room.leave([1], 300)
     room.pass(2)
-    room.sim.split([0])
+    room.sim.partition([0])
     room.sim.crash(0, 1000, 'kept')
     room.pass(1.5)
     room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
@@ -54,13 +54,13 @@ const FAULTS = {
     }
     const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
     const room = defaultRoom(4, { mutant, latencyMs: [20, 40] }, [], {
-      lot: () => room.sim.network.random,
+      randomFor: () => room.sim.network.random,
       withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= HEIGHT - 1,
-      touch: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
+      intercept: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
     })
     room.join([1, 2, 3])
     for (let step = 0; step < 3000 && room.height(2) <= HEIGHT; step++) room.pass(0.02)
-    room.sim.split([0, 1])
+    room.sim.partition([0, 1])
     isLossy = false
     room.sim.crash(0, 1000, 'kept')
     room.pass(30)

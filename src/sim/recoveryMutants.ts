@@ -9,8 +9,8 @@ import type { Mutant } from './scenario'
 type Arguments = ConstructorParameters<typeof RecoveryCoordinator>
 
 class ForcesRestart extends RecoveryCoordinator {
-  constructor(...[desk, anchors, own, options, rows]: Arguments) {
-    super(desk, anchors, own, { ...options, anchorAfterMs: 120_000 }, rows)
+  constructor(...[context, anchors, own, options, rows]: Arguments) {
+    super(context, anchors, own, { ...options, anchorAfterMs: 120_000 }, rows)
   }
 }
 
@@ -21,8 +21,8 @@ class AlwaysCrashSafe extends RecoveryCoordinator {
 }
 
 class ForgetsReleases extends RecoveryCoordinator {
-  constructor(...[desk, anchors, own, options]: Arguments) {
-    super(desk, anchors, own, options, [])
+  constructor(...[context, anchors, own, options]: Arguments) {
+    super(context, anchors, own, options, [])
   }
 }
 
@@ -37,7 +37,7 @@ class CountsLaterAbstention extends RecoveryCoordinator {
 class PublishesUnstored extends RecoveryCoordinator {
   override tick(now: number): number {
     const next = super.tick(now)
-    this.anchors.tell()
+    this.anchors.publishStored()
     return next
   }
 }

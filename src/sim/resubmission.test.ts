@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeChecked } from '../core/codec'
+import { decodeTrusted } from '../core/codec'
 import { Block } from '../core/schema'
 import { TX_TRANSFER } from '../core/state/transactions'
 import { transferOf } from '../node/wishes/payloads'
@@ -30,7 +30,7 @@ it('resubmits only the transfers that the surviving chain lacks, after their non
   }
   function run(seconds) {
     pass(seconds)
-    for (const { hash, bytes } of sim.nodes[0].store.range(1, 1000)) if (!blocks.has(hash)) blocks.set(hash, decodeChecked(Block, bytes))
+    for (const { hash, bytes } of sim.nodes[0].store.range(1, 1000)) if (!blocks.has(hash)) blocks.set(hash, decodeTrusted(Block, bytes))
   }
   const pay = amount => sim.submit(1, transferOf(core(2).publicKey, amount))
   const transfers = async () => (await readOwnHistory(node)).transactions.filter(({ kind }) => kind === TX_TRANSFER)
@@ -39,18 +39,18 @@ it('resubmits only the transfers that the surviving chain lacks, after their non
   run(60)
   pay(1n)
   run(10)
-  const cut = sim.split([0])
+  const partition = sim.partition([0])
   for (const amount of [2n, 2n, ...Array(MAX_RESUBMITTED).fill(3n)]) pay(amount)
   run(30)
   sim.submit(0, { kind: 'reanchor' })
   run(20)
-  const stored = new Map(sim.nodes[1].store.range(1, 1000).map(({ hash, bytes }) => [hash, decodeChecked(Block, bytes)]))
+  const stored = new Map(sim.nodes[1].store.range(1, 1000).map(({ hash, bytes }) => [hash, decodeTrusted(Block, bytes)]))
   const discarded = await readOwnHistory({ core: core(1), block: async hash => stored.get(hash) ?? null })
   expect(discarded.transactions).toHaveLength(MAX_RESUBMITTED + 3)
 
   for (const each of [1, 2, 3, 4]) sim.crash(each, null, 'kept')
   for (const each of [1, 2, 3, 4]) sim.nodes[each].store.wipe(false)
-  sim.heal(cut)
+  sim.heal(partition)
   join([1, 2, 3, 4])
   run(30)
   // One of the two equal transfers reaches the surviving chain by another route.

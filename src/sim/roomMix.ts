@@ -4,11 +4,11 @@
  * crash-safe recovery. A room with Byzantine nodes is invitation-only, because only proven recovery
  * tolerates them.
  */
-import { operatorAfterRestore, planLiars, WRITES } from './faultPlan'
+import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { Random, streams } from './random'
 import type { Run } from './runFile'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 
 type Range = readonly [number, number]
@@ -26,7 +26,7 @@ const FAULTY_SHARE = 0.7
  * Minimum time that a run continues after its faults have ended, so that the room can recover and
  * settle.
  */
-const MIN_CALM_MS = 90_000
+const MIN_SETTLE_MS = 90_000
 /** Time allowed for the operator of a restored authority to act before liveness is required. */
 const OPERATOR_MS = 30_000
 
@@ -49,7 +49,7 @@ export function roomMixRun(options: RoomMixOptions): Run {
   const isOpen = byzantine === 0
   const room: Scenario = {
     ...STANDARD,
-    ...CALM,
+    ...FAULT_FREE,
     ...options,
     nodes: members,
     byzantine,
@@ -64,20 +64,20 @@ export function roomMixRun(options: RoomMixOptions): Run {
     transfersPerMinute: 6,
     socialPerMinute: 0
   }
-  const liars = planLiars(room, random)
+  const adversaries = planAdversaries(room, random)
   // The second node of each clone is numbered after the members. The simulation clones either all
   // Byzantine nodes or none.
-  const clones = liars.every(fault => fault.kind === 'liar' && fault.lie === 'clone') ? byzantine : 0
-  const twins = range(members, clones).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
+  const clones = adversaries.every(fault => fault.kind === 'liar' && fault.lie === 'clone') ? byzantine : 0
+  const cloneFaults = range(members, clones).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
   const planner = new Planner(random, members, clones, Math.floor(options.virtualMs * FAULTY_SHARE))
   const faults = planner.plan()
   const lastFaultAt = Math.max(planner.endMs, ...faults.map(fault => ('until' in fault ? fault.until : fault.at)))
-  const operator = operatorAfterRestore(faults, lastFaultAt)
+  const operator = planOperatorRestarts(faults, lastFaultAt)
   const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
-  const virtualMs = healAtMs + Math.max(MIN_CALM_MS, options.virtualMs - planner.endMs)
+  const virtualMs = healAtMs + Math.max(MIN_SETTLE_MS, options.virtualMs - planner.endMs)
   const arrival = (): number => random.below(random.chance(700) ? 2 * FIRST_FAULT_MS : planner.endMs >> 1)
   const visits = range(1, isOpen ? members - 1 : 0).map((node): Fault => ({ kind: 'visit', node, writes: 'kept', at: arrival(), until: virtualMs + 1 }))
-  return { scenario: { ...room, nodes: members + clones, clones, healAtMs, virtualMs }, plan: [...liars, ...twins, ...visits, ...faults, ...operator] }
+  return { scenario: { ...room, nodes: members + clones, clones, healAtMs, virtualMs }, plan: [...adversaries, ...cloneFaults, ...visits, ...faults, ...operator] }
 }
 
 const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i)
@@ -126,8 +126,8 @@ class Planner {
     return { at, until: Math.max(at, Math.min(until, this.endMs)) }
   }
 
-  #someVisitors(milli: number): number[] {
-    return range(1, this.members - 1).filter(() => this.random.chance(milli))
+  #someVisitors(permille: number): number[] {
+    return range(1, this.members - 1).filter(() => this.random.chance(permille))
   }
 
   #crash(node: number, span: { at: number; until: number }): void {

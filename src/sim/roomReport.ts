@@ -2,20 +2,20 @@
 import type { RoomReport } from './liveThrough'
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
-const share = (part: number, whole: number): string => `${whole === 0 ? '0.0' : ((100 * part) / whole).toFixed(1)} %`
+const percent = (part: number, whole: number): string => `${whole === 0 ? '0.0' : ((100 * part) / whole).toFixed(1)} %`
 
-export function lineOfRoom({ seed, finalHeight, diedAtMs, anchors, alarms, peopledMs, quietMs, longestMs, newRooms, longestWaitMs }: RoomReport): string {
-  const life = diedAtMs === null ? 'alive' : `dead since ${seconds(diedAtMs)}`
-  return `seed ${seed}: ${life}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${share(quietMs, peopledMs)} of the time without a final block, checkpoints ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
+export function formatRoomReport({ seed, finalHeight, diedAtMs, anchors, alarms, peopledMs, quietMs, longestMs, newRooms, longestWaitMs }: RoomReport): string {
+  const status = diedAtMs === null ? 'alive' : `dead since ${seconds(diedAtMs)}`
+  return `seed ${seed}: ${status}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${percent(quietMs, peopledMs)} of the time without a final block, checkpoints ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }
 
 /** Summarises all runs. */
-export function linesOfRooms(reports: readonly RoomReport[]): string[] {
+export function formatRoomSummary(reports: readonly RoomReport[]): string[] {
   const sum = (of: (report: RoomReport) => number): number => reports.reduce((total, report) => total + of(report), 0)
   const dead = reports.flatMap(({ diedAtMs }) => diedAtMs ?? []).sort((a, b) => a - b)
   return [
     `${reports.length} rooms, ${dead.length} dead${dead.length === 0 ? '' : ` (median lifetime ${seconds(dead[(dead.length - 1) >> 1]!)})`}`,
-    `longest pause ${seconds(Math.max(0, ...reports.map(({ longestMs }) => longestMs)))}, ${share(
+    `longest pause ${seconds(Math.max(0, ...reports.map(({ longestMs }) => longestMs)))}, ${percent(
       sum(({ quietMs }) => quietMs),
       sum(({ peopledMs }) => peopledMs)
     )} of the time without a final block`,

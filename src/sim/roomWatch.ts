@@ -13,7 +13,7 @@ const QUIET_AFTER_MS = 5000
 /**
  * Number of heights whose proposals are retained. No room gets this far ahead of its final block.
  */
-const KEPT_HEIGHTS = 512
+const RETAINED_HEIGHTS = 512
 
 /** A value of 0 or false disables a check. */
 export interface RoomLimits {
@@ -34,13 +34,13 @@ export interface RoomLimits {
   keepsSeats: boolean
 }
 
-interface SimSeat {
+interface NodeKey {
   index: number
   /** The public key in hex. */
   key: string
 }
 
-export interface RoomFigures {
+export interface RoomStats {
   /** The virtual time during which the server and another honest node were online. */
   peopledMs: number
   /** The part of `peopledMs` spent waiting for an overdue final block. */
@@ -50,13 +50,13 @@ export interface RoomFigures {
 }
 
 export class RoomWatch {
-  readonly #figures: RoomFigures = { peopledMs: 0, quietMs: 0, longestMs: 0 }
-  #peopled = false
+  readonly #stats: RoomStats = { peopledMs: 0, quietMs: 0, longestMs: 0 }
+  #isOccupied = false
   #countedTo: number
   /** When the newest block was finalised or the room became occupied, whichever is later. */
-  #since: number
-  #told = false
-  readonly #seated = new Set<number>()
+  #pauseStart: number
+  #isPauseReported = false
+  readonly #validators = new Set<number>()
   /** The parent hash of each proposal, keyed by height and then by node index. */
   readonly #proposed = new Map<number, Map<number, string>>()
 
@@ -65,24 +65,24 @@ export class RoomWatch {
     start: number
   ) {
     this.#countedTo = start
-    this.#since = start
+    this.#pauseStart = start
   }
 
-  get figures(): Readonly<RoomFigures> {
-    return this.#figures
+  get stats(): Readonly<RoomStats> {
+    return this.#stats
   }
 
   /** The length of the current pause in finality. */
   get pauseMs(): number {
-    return this.#countedTo - this.#since
+    return this.#countedTo - this.#pauseStart
   }
 
   #countTo(now: number): void {
-    const figures = this.#figures
-    if (this.#peopled) {
-      figures.peopledMs += now - this.#countedTo
-      figures.quietMs += Math.max(0, now - Math.max(this.#countedTo, this.#since + QUIET_AFTER_MS))
-      figures.longestMs = Math.max(figures.longestMs, now - this.#since)
+    const stats = this.#stats
+    if (this.#isOccupied) {
+      stats.peopledMs += now - this.#countedTo
+      stats.quietMs += Math.max(0, now - Math.max(this.#countedTo, this.#pauseStart + QUIET_AFTER_MS))
+      stats.longestMs = Math.max(stats.longestMs, now - this.#pauseStart)
     }
     this.#countedTo = now
   }
@@ -91,13 +91,13 @@ export class RoomWatch {
    * @param isOccupied whether the server and another honest node are online
    * @throws Violation L7, at most once per pause
    */
-  look(now: number, peopled: boolean, height: number): void {
+  checkPause(now: number, isOccupied: boolean, height: number): void {
     this.#countTo(now)
-    if (!peopled || !this.#peopled) this.#since = now
-    this.#peopled = peopled
+    if (!isOccupied || !this.#isOccupied) this.#pauseStart = now
+    this.#isOccupied = isOccupied
     const { pauseLimitMs } = this.limits
-    if (pauseLimitMs === 0 || this.pauseMs <= pauseLimitMs || this.#told) return
-    this.#told = true
+    if (pauseLimitMs === 0 || this.pauseMs <= pauseLimitMs || this.#isPauseReported) return
+    this.#isPauseReported = true
     throw new Violation('L7', `no block was finalised for ${(this.pauseMs / 1000).toFixed(1)} s although the room is occupied (final height ${height})`)
   }
 
@@ -106,11 +106,11 @@ export class RoomWatch {
    * @param voters the validator weights after `height`, or undefined if they are unknown
    * @throws Violation L8
    */
-  seats(height: number, honest: readonly SimSeat[], voters: ReadonlyMap<string, number> | undefined): void {
+  checkMembership(height: number, honest: readonly NodeKey[], voters: ReadonlyMap<string, number> | undefined): void {
     if (!this.limits.keepsSeats || voters === undefined) return
     for (const { index, key } of honest) {
-      if (voters.has(key)) this.#seated.add(index)
-      else if (this.#seated.delete(index)) throw new Violation('L8', `node ${index} is here and votes no more after ${height}; ${voters.size} do`)
+      if (voters.has(key)) this.#validators.add(index)
+      else if (this.#validators.delete(index)) throw new Violation('L8', `node ${index} is here and votes no more after ${height}; ${voters.size} do`)
     }
   }
 
@@ -120,17 +120,17 @@ export class RoomWatch {
    *   not count, because the random ranking can produce any number of them in a row.
    * @throws Violation L5
    */
-  risen(now: number, from: number, to: number, isSpoilt: (height: number) => boolean = () => false): void {
+  checkFinalised(now: number, from: number, to: number, isDisrupted: (height: number) => boolean = () => false): void {
     this.#countTo(now)
-    this.#since = now
-    this.#told = false
-    for (const height of this.#proposed.keys()) if (height < to - KEPT_HEIGHTS) this.#proposed.delete(height)
+    this.#pauseStart = now
+    this.#isPauseReported = false
+    for (const height of this.#proposed.keys()) if (height < to - RETAINED_HEIGHTS) this.#proposed.delete(height)
     const { rowLimit } = this.limits
     if (rowLimit === 0) return
-    for (let row = 0, height = from + 1; height < to; height++) {
-      row = isSpoilt(height) ? 0 : row + 1
-      if (row > rowLimit)
-        throw new Violation('L5', `${row} heights in a row, up to ${height}, were not finalised in their own round although no Byzantine proposer ranked first`)
+    for (let consecutive = 0, height = from + 1; height < to; height++) {
+      consecutive = isDisrupted(height) ? 0 : consecutive + 1
+      if (consecutive > rowLimit)
+        throw new Violation('L5', `${consecutive} heights in a row, up to ${height}, were not finalised in their own round although no Byzantine proposer ranked first`)
     }
   }
 
@@ -138,7 +138,7 @@ export class RoomWatch {
    * Records that an honest node proposed on a notarised parent in its current round.
    * @throws Violation L6
    */
-  proposed(node: number, height: number, parent: string): void {
+  checkProposal(node: number, height: number, parent: string): void {
     if (!this.limits.singleProposal) return
     let nodes = this.#proposed.get(height)
     if (nodes === undefined) this.#proposed.set(height, (nodes = new Map<number, string>()))

@@ -7,7 +7,7 @@ import type { Scenario } from './scenario'
 
 const scenario: Scenario = { ...STANDARD, seed: 7, nodes: 5, byzantine: 1, mutant: MUTANTS[0]! }
 const run = { scenario, plan: planFaults(scenario) }
-const changed = (change: (file: { scenario: Record<string, unknown>; faults: unknown[] } & Record<string, unknown>) => void): string => {
+const editedRun = (change: (file: { scenario: Record<string, unknown>; faults: unknown[] } & Record<string, unknown>) => void): string => {
   const file = JSON.parse(encodeRun(run))
   change(file)
   return JSON.stringify(file)
@@ -22,26 +22,26 @@ describe('run files', () => {
 
   it('round-trip the scenario of every mutant', () => {
     for (const mutant of MUTANTS) {
-      const its: Scenario = { ...scenario, ...mutant.scenario, mutant }
-      expect(decodeRun(encodeRun({ scenario: its, plan: [] })).scenario, mutant.name).toEqual(its)
+      const mutantScenario: Scenario = { ...scenario, ...mutant.scenario, mutant }
+      expect(decodeRun(encodeRun({ scenario: mutantScenario, plan: [] })).scenario, mutant.name).toEqual(mutantScenario)
     }
   })
 
   it.each<[string, string]>([
     ['not JSON', '{'],
     ['does not begin with a run', '{"quorumble":"recording"}'],
-    ['version', changed(file => void (file.version = 2))],
-    ['has no scenario', changed(file => void (file.scenario = 3 as never))],
-    ['lacks the required field "seed"', changed(file => delete file.scenario.seed)],
-    ['"nodes" must be', changed(file => void (file.scenario.nodes = 1.5))],
-    ['"colour" is unknown', changed(file => void (file.scenario.colour = 'red'))],
-    ['"lossMilli" must be a non-negative number', changed(file => void (file.scenario.lossMilli = '80'))],
-    ['"latencyMs" must be', changed(file => void (file.scenario.latencyMs = [9, 3]))],
-    ['"liars" must be', changed(file => void (file.scenario.liars = ['charmer']))],
-    ['"taste" must be a boolean', changed(file => void (file.scenario.taste = 1))],
-    ['unknown mutant "gremlin"', changed(file => void (file.scenario.mutant = 'gremlin'))],
-    ['unknown family or mode: "martian"', changed(file => void (file.scenario.family = 'martian'))],
-    ['Event 1 of the fault plan', changed(file => void (file.faults[0] = { kind: 'liar', node: 5, lie: 'silent' }))]
+    ['version', editedRun(file => void (file.version = 2))],
+    ['has no scenario', editedRun(file => void (file.scenario = 3 as never))],
+    ['lacks the required field "seed"', editedRun(file => delete file.scenario.seed)],
+    ['"nodes" must be', editedRun(file => void (file.scenario.nodes = 1.5))],
+    ['"colour" is unknown', editedRun(file => void (file.scenario.colour = 'red'))],
+    ['"lossMilli" must be a non-negative number', editedRun(file => void (file.scenario.lossMilli = '80'))],
+    ['"latencyMs" must be', editedRun(file => void (file.scenario.latencyMs = [9, 3]))],
+    ['"liars" must be', editedRun(file => void (file.scenario.liars = ['charmer']))],
+    ['"taste" must be a boolean', editedRun(file => void (file.scenario.taste = 1))],
+    ['unknown mutant "gremlin"', editedRun(file => void (file.scenario.mutant = 'gremlin'))],
+    ['unknown family or mode: "martian"', editedRun(file => void (file.scenario.family = 'martian'))],
+    ['Event 1 of the fault plan', editedRun(file => void (file.faults[0] = { kind: 'liar', node: 5, lie: 'silent' }))]
   ])('are rejected when invalid: %s', (reason, text) => {
     expect(() => decodeRun(text)).toThrow(reason)
   })

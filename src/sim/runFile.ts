@@ -10,14 +10,14 @@ import type { FaultPlan } from './faultPlan'
 import { MUTANTS } from './mutants'
 import { RECOVERY_MUTANTS } from './recoveryMutants'
 import { RECOVERY_REVISION } from './recoveryRevision'
-import { LIAR_KINDS, STANDARD } from './scenario'
+import { ADVERSARY_KINDS, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 
 /** Version of the format of run files and event logs. */
 const VERSION = 1
 
 /** Scenario fields that every file must set, because `STANDARD` has no default for them. */
-const OWN_NUMBERS = ['seed', 'nodes', 'byzantine']
+const REQUIRED_INTEGERS = ['seed', 'nodes', 'byzantine']
 
 export interface Run {
   scenario: Scenario
@@ -47,7 +47,7 @@ export function decodeRun(text: string): Run {
   if (!isRecord(value) || value.quorumble !== 'run') throw new Error('The file does not begin with a run ("quorumble": "run").')
   if (value.version !== VERSION) throw new Error(`The run has format version ${String(value.version)}, but this program reads only version ${VERSION}.`)
   if (!isRecord(value.scenario)) throw new Error('The run has no scenario.')
-  const scenario = scenarioOf(value.scenario)
+  const scenario = parseScenario(value.scenario)
   return { scenario, plan: checkPlan(value.faults, scenario.nodes) }
 }
 
@@ -56,13 +56,13 @@ export function isLegacyRun(text: string): boolean {
   return (JSON.parse(text) as Record<string, unknown>).recoveryRevision !== RECOVERY_REVISION
 }
 
-function scenarioOf(fields: Record<string, unknown>): Scenario {
+function parseScenario(fields: Record<string, unknown>): Scenario {
   const { mutant: mutantName, ...plain } = fields
   for (const [name, field] of Object.entries(plain)) {
-    const reason = wrong(name, field)
+    const reason = validateField(name, field)
     if (reason !== null) throw new Error(`The scenario field "${name}" ${reason} (got ${JSON.stringify(field)}).`)
   }
-  for (const name of OWN_NUMBERS) if (!(name in plain)) throw new Error(`The scenario lacks the required field "${name}".`)
+  for (const name of REQUIRED_INTEGERS) if (!(name in plain)) throw new Error(`The scenario lacks the required field "${name}".`)
   const mutant = mutantName == null ? null : [...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === mutantName)
   if (mutant === undefined) throw new Error(`The scenario names an unknown mutant "${String(mutantName)}".`)
   const scenario = { ...STANDARD, ...plain, mutant } as Scenario
@@ -74,14 +74,14 @@ function scenarioOf(fields: Record<string, unknown>): Scenario {
 const OPTIONAL_NUMBERS = ['anchorAfterMs', 'openMarkMs', 'rules']
 
 /** @returns the reason why the field is invalid, or null if it is valid */
-function wrong(name: string, field: unknown): string | null {
+function validateField(name: string, field: unknown): string | null {
   const isNumber = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
-  if (OWN_NUMBERS.includes(name)) return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
+  if (REQUIRED_INTEGERS.includes(name)) return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
   if (OPTIONAL_NUMBERS.includes(name)) return field === null || isNumber(field) ? null : 'must be a non-negative number or null'
   if (name === 'recovery') return RECOVERY_MODES.some(mode => mode === field) ? null : `must be one of ${RECOVERY_MODES.join(', ')}`
   const standard = (STANDARD as Record<string, unknown>)[name]
   if (standard === undefined) return 'is unknown'
-  if (name === 'liars') return Array.isArray(field) && field.every(kind => LIAR_KINDS.some(known => known === kind)) ? null : 'must be a list of Byzantine behaviours'
+  if (name === 'liars') return Array.isArray(field) && field.every(kind => ADVERSARY_KINDS.some(known => known === kind)) ? null : 'must be a list of Byzantine behaviours'
   if (Array.isArray(standard))
     return Array.isArray(field) && field.length === 2 && field.every(isNumber) && field[0] <= field[1] ? null : 'must be a range [min, max] in ms'
   if (typeof standard === 'number') return isNumber(field) ? null : 'must be a non-negative number'

@@ -37,7 +37,7 @@ import type { Invariant } from './violation'
  * The behaviours from `lateShow` onwards are strategic. They time their messages, exclude other
  * nodes, or pose as several nodes. See src/sim/adversaries/.
  */
-export const LIAR_KINDS = [
+export const ADVERSARY_KINDS = [
   'equivocate',
   'twoFaces',
   'doubleVote',
@@ -65,14 +65,14 @@ export const LIAR_KINDS = [
   'gate',
   'claimant'
 ] as const
-export type LiarKind = (typeof LIAR_KINDS)[number]
+export type AdversaryKind = (typeof ADVERSARY_KINDS)[number]
 
 /**
  * The behaviours used in a standard run. Such a run is too short for a node to fall 128 blocks
  * behind and request a snapshot, so stateSync.test.ts covers the snapshot behaviours. The strategic
  * behaviours need their own scenarios (adversaries/attacks.ts).
  */
-const STANDARD_LIARS = LIAR_KINDS.slice(0, LIAR_KINDS.indexOf('lyingSnapshot'))
+const STANDARD_ADVERSARIES = ADVERSARY_KINDS.slice(0, ADVERSARY_KINDS.indexOf('lyingSnapshot'))
 
 /** A deliberate bug that the checkers must catch, to show that they work. */
 export interface Mutant {
@@ -104,7 +104,7 @@ export interface Mutant {
   /** The store loses all signing records in a crash. */
   forgetVotes?: boolean
   /** The watermark (simStore.ts) tracks the final height instead of the highest signing record. */
-  lowMark?: boolean
+  laggingWatermark?: boolean
   /** Replies about unfinalised rounds omit certificates. */
   withholdProofs?: boolean
   taste?: (node: number, header: Header) => number
@@ -131,7 +131,7 @@ export interface Scenario {
   /** The number of Byzantine nodes. They have the highest indices. */
   byzantine: number
   /** The behaviours that a Byzantine node may be given. */
-  liars: readonly LiarKind[]
+  liars: readonly AdversaryKind[]
   /**
    * The probability, in permille, that a Byzantine node behaves honestly until a random time. Most
    * behaviours get the node convicted, so one that misbehaves from the start has lost its vote by
@@ -266,7 +266,7 @@ export interface Scenario {
 export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
   family: 'midnight',
   mode: 0,
-  liars: STANDARD_LIARS,
+  liars: STANDARD_ADVERSARIES,
   lateLiarMilli: 750,
   virtualMs: 600_000,
   healAtMs: 420_000,
@@ -317,7 +317,7 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
 export const NO_AUTHORITY = { genesis: (): Partial<NetworkOptions> => ({ authority: new Uint8Array(32) }) }
 
 /** No faults, exact clocks and no taste delays, so the protocol runs at its natural pace. */
-export const CALM = {
+export const FAULT_FREE = {
   byzantine: 0,
   lateLiarMilli: 0,
   healAtMs: 0,
@@ -343,7 +343,7 @@ export const CALM = {
  * missing nodes were still running, and no rule can prevent that.
  */
 export const BREAKS = {
-  ...CALM,
+  ...FAULT_FREE,
   clockOffsetMs: 100,
   clockDriftMilli: 2,
   taste: true,

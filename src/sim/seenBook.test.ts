@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { GenerationMap } from '../core/crypto/generationMap'
 import { Random } from './random'
-import { SeenBook } from './seenBook'
+import { SeenTable } from './seenBook'
 
 it('behaves like a separate GenerationMap for each node, and is empty after a restart', () => {
   const random = new Random(1)
-  const book = new SeenBook(3, 8)
-  const start = node => [book.open(node), new GenerationMap(8)]
+  const table = new SeenTable(3, 8)
+  const start = node => [table.open(node), new GenerationMap(8)]
   const nodes = [0, 1, 2].map(start)
   const messages = new Map()
   for (let step = 0; step < 5000; step++) {

@@ -11,74 +11,74 @@ import type { SeenIds } from '../node/peers/ingress'
  * The table's capacity as a multiple of one node's limit. Only a node that receives less than half
  * of all messages forgets sooner than it would with its own map.
  */
-const ROOM = 4
+const CAPACITY_FACTOR = 4
 
-export interface Seeable {
+export interface TrackedMessage {
   readonly id: string
   /**
    * For each node, the generation in which it last saw the message, or 0 if it never has. Null
    * until the first lookup.
    */
-  marks: number[] | null
+  generations: number[] | null
 }
 
-export class SeenBook {
+export class SeenTable {
   /** Keyed by message id, because the same bytes may arrive again as a different object. */
-  readonly #marks: GenerationMap<string, number[]>
+  readonly #generationsById: GenerationMap<string, number[]>
   /** Indexed by node. */
-  readonly young: number[]
+  readonly currentGeneration: number[]
 
   constructor(
     nodes: number,
     readonly limit = MAX_SEEN_MESSAGES
   ) {
-    this.#marks = new GenerationMap(ROOM * limit)
-    this.young = Array.from({ length: nodes }, () => 0)
+    this.#generationsById = new GenerationMap(CAPACITY_FACTOR * limit)
+    this.currentGeneration = Array.from({ length: nodes }, () => 0)
   }
 
-  marksOf({ id }: Seeable): number[] {
-    let marks = this.#marks.get(id)
-    if (marks === undefined) this.#marks.set(id, (marks = this.young.slice().fill(0)))
-    return marks
+  generationsOf({ id }: TrackedMessage): number[] {
+    let generations = this.#generationsById.get(id)
+    if (generations === undefined) this.#generationsById.set(id, (generations = this.currentGeneration.slice().fill(0)))
+    return generations
   }
 
   /** Returns an empty set of seen messages for a node that is starting. */
-  open(node: number): SeenIds<Seeable> {
-    this.young[node]! += 2
-    return new Page(this, node)
+  open(node: number): SeenIds<TrackedMessage> {
+    this.currentGeneration[node]! += 2
+    return new NodeSeenIds(this, node)
   }
 }
 
-class Page implements SeenIds<Seeable> {
+class NodeSeenIds implements SeenIds<TrackedMessage> {
   /** The number of messages in the node's current generation. */
   #count = 0
 
   constructor(
-    readonly book: SeenBook,
+    readonly table: SeenTable,
     readonly node: number
   ) {}
 
-  get(message: Seeable): true | undefined {
-    const { book, node } = this
-    if ((message.marks ??= book.marksOf(message))[node]! < book.young[node]! - 1) return undefined
+  get(message: TrackedMessage): true | undefined {
+    const { table, node } = this
+    if ((message.generations ??= table.generationsOf(message))[node]! < table.currentGeneration[node]! - 1) return undefined
     this.set(message)
     return true
   }
 
-  set(message: Seeable): void {
-    const { book, node } = this
-    const marks = (message.marks ??= book.marksOf(message))
-    if (marks[node] === book.young[node]) return
-    if (++this.#count > book.limit / 2) {
-      book.young[node]!++
+  set(message: TrackedMessage): void {
+    const { table, node } = this
+    const generations = (message.generations ??= table.generationsOf(message))
+    if (generations[node] === table.currentGeneration[node]) return
+    if (++this.#count > table.limit / 2) {
+      table.currentGeneration[node]!++
       this.#count = 1
     }
-    marks[node] = book.young[node]!
+    generations[node] = table.currentGeneration[node]!
   }
 }
 
 /** Creates a set of seen messages for a node that does not use the shared table. */
-export function seenAlone(): SeenIds<Seeable> {
+export function createUnsharedSeenIds(): SeenIds<TrackedMessage> {
   const ids = new GenerationMap<string, true>(MAX_SEEN_MESSAGES)
   return { get: ({ id }) => ids.get(id), set: ({ id }) => ids.set(id, true) }
 }

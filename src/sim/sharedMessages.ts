@@ -6,11 +6,11 @@
 import { GenerationMap } from '../core/crypto/generationMap'
 import { messageId } from '../core/signing'
 import { readGossip } from '../node/peers/ingress'
-import type { Readable, Refusal } from '../node/peers/ingress'
+import type { ParsableMessage, Rejection } from '../node/peers/ingress'
 import type { GossipName, Verified } from '../node/messages'
 import type { MessageOf } from '../core/wire'
 import type { Topic } from '../node/ports'
-import type { Seeable } from './seenBook'
+import type { TrackedMessage } from './seenBook'
 
 /**
  * Number of messages cached in addition to those in flight. It covers several heights of a room
@@ -18,19 +18,19 @@ import type { Seeable } from './seenBook'
  */
 const MAX_POOLED_MESSAGES = 4096
 
-export interface SharedMessage extends Seeable {
+export interface SharedMessage extends TrackedMessage {
   readonly topic: Topic
   readonly bytes: Uint8Array
   /** The `messageId` of the bytes. */
   readonly id: string
   /** The first 32 bits of the id, for the event log. */
   readonly word: number
-  readonly reading: Readable<GossipName>
+  readonly reading: ParsableMessage<GossipName>
   /**
    * The admission result, which is the same for every receiver. Null until the signatures have been
    * verified.
    */
-  admitted: Verified<MessageOf<GossipName>> | Refusal | null
+  admitted: Verified<MessageOf<GossipName>> | Rejection | null
   /** If nodes forward gossip: the arrival time of the first copy at each node, by node index. */
   due: Map<number, number> | null
 }
@@ -49,7 +49,7 @@ export class MessagePool {
    * Returns the shared message for this topic and these bytes, creating it if necessary.
    * @param reading an existing reading of the same bytes, to avoid decoding them again
    */
-  of(topic: Topic, bytes: Uint8Array, reading?: Readable<GossipName>): SharedMessage {
+  of(topic: Topic, bytes: Uint8Array, reading?: ParsableMessage<GossipName>): SharedMessage {
     const id = messageId(bytes)
     const key = topic + id
     let message = this.#messages.get(key)
@@ -63,7 +63,7 @@ export class MessagePool {
         reading: reading ?? readGossip(this.networkId, topic, bytes),
         admitted: null,
         due: null,
-        marks: null
+        generations: null
       }
       this.#messages.set(key, message)
     }

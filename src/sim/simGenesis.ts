@@ -3,7 +3,7 @@ import { nameAt } from '../agent/names'
 import { MEMBERSHIP_STAKE } from '../core/consensus/validatorSet'
 import type { Signer } from '../core/crypto/ed25519'
 import { familyModule } from '../core/families/registry'
-import { CARRIES_ON, createGenesis, OLD_PARAMETERS } from '../core/genesis'
+import { RECOVERABLE_PARAMETERS, createGenesis, LEGACY_PARAMETERS } from '../core/genesis'
 import type { NetworkOptions } from '../core/genesis'
 import { assert } from '../core/result'
 import { RULES_VERSION, STATE_VERSION } from '../core/state/version'
@@ -22,7 +22,7 @@ export const SIM_EPOCH_MS = 1_767_225_600_000
  * Each founder's deposit in a stake-weighted room, in thousandths of a coin. It is the minimum that
  * earns a vote.
  */
-const SMALLEST_DEPOSIT = 1_000_000n
+const MIN_DEPOSIT = 1_000_000n
 
 /** Returns the default configuration of the scenario's family, with the scenario's timing. */
 function configOf({ family, mode, blockIntervalMs, slotMs }: Pick<Scenario, 'family' | 'mode' | 'blockIntervalMs' | 'slotMs'>): ChainConfig {
@@ -37,10 +37,10 @@ function parametersOf({ rules = RULES_VERSION, epochLength, lookahead, heartbeat
 }
 
 /** Returns each founder's plot. Byzantine founders may have a different plot size. */
-function plotsOf({ nodes, byzantine, clones, liarLeaves, rules = RULES_VERSION }: Scenario, founders: readonly Signer[]): Plot[] {
+function plotsOf({ nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario, founders: readonly Signer[]): Plot[] {
   return founders.map(({ publicKey: owner }, i) => {
-    const isLiar = i >= nodes - byzantine - clones
-    return foundersPlot(owner, rules, isLiar && liarLeaves > 0 ? liarLeaves : undefined)
+    const isAdversary = i >= nodes - byzantine - clones
+    return foundersPlot(owner, rules, isAdversary && adversaryLeaves > 0 ? adversaryLeaves : undefined)
   })
 }
 
@@ -51,17 +51,17 @@ function plotsOf({ nodes, byzantine, clones, liarLeaves, rules = RULES_VERSION }
 export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
   const founders = signers.slice(0, scenario.visitors ? 1 : scenario.nodes - Math.max(scenario.clones, scenario.newcomers))
   const byStake = scenario.membership === MEMBERSHIP_STAKE
-  const deposit = byStake ? SMALLEST_DEPOSIT : 0n
+  const deposit = byStake ? MIN_DEPOSIT : 0n
   return createGenesis({
     name: 'simulation',
     time: SIM_EPOCH_MS,
     salt: random.bytes(32),
     founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit })),
     config: configOf(scenario),
-    ...(scenario.visitors ? { ...CARRIES_ON, schemaVersion: scenario.rules ?? RULES_VERSION } : parametersOf(scenario)),
-    ...(scenario.rules === STATE_VERSION ? OLD_PARAMETERS : {}),
+    ...(scenario.visitors ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION } : parametersOf(scenario)),
+    ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
     // As in a server's stake-weighted room, the rewards of ten blocks earn a vote.
-    ...(byStake ? { blockReward: SMALLEST_DEPOSIT / 10n } : {}),
+    ...(byStake ? { blockReward: MIN_DEPOSIT / 10n } : {}),
     // Unless the room leaks, node 0 is the authority, which may change the family and issue
     // recovery checkpoints.
     ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),

@@ -11,18 +11,18 @@ import { Genesis } from '../core/schema'
 import { PERSONALITIES } from '../core/taste/personalities'
 import type { Personality } from '../core/taste/personalities'
 import { Ingress } from '../node/peers/ingress'
-import type { Roll } from '../node/peers/roll'
+import type { AgentIndex } from '../node/peers/roll'
 import type { RequestName } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
 import { pauseView } from '../node/views/pauseView'
 import type { BucketTable } from './bucketTable'
 import type { SimClock } from './clock'
-import { liarOf } from './liars/createLiar'
-import type { Cabal, Liar } from './liars/liar'
+import { adversaryClassFor } from './liars/createLiar'
+import type { Coalition, Adversary } from './liars/liar'
 import type { Random } from './random'
-import type { LiarKind, Scenario } from './scenario'
-import { seenAlone } from './seenBook'
-import type { Seeable, SeenBook } from './seenBook'
+import type { AdversaryKind, Scenario } from './scenario'
+import { createUnsharedSeenIds } from './seenBook'
+import type { TrackedMessage, SeenTable } from './seenBook'
 import { SimStore } from './storage'
 
 export interface SimNode {
@@ -30,9 +30,9 @@ export interface SimNode {
   name: string
   signer: Signer
   core: NodeCore
-  ingress: Ingress<Seeable>
+  ingress: Ingress<TrackedMessage>
   store: SimStore
-  liar: Liar | null
+  adversary: Adversary | null
   clock: SimClock
   online: boolean
   /** True while the device is suspended. The node is then frozen and has no links. */
@@ -52,38 +52,38 @@ export interface SimNode {
 }
 
 /** The configuration and state that all nodes of a run share. */
-export interface NodeFrame {
+export interface SimEnvironment {
   scenario: Scenario
   /** The chain rules, including the shared cache of block executions. */
   rules: ChainRules
   /** The random stream of the Byzantine nodes. */
-  lies: Random
-  cabal: Cabal
+  adversaryRandom: Random
+  coalition: Coalition
   /** If omitted, each node tracks its seen messages separately. */
-  seen?: SeenBook
+  seen?: SeenTable
   buckets: BucketTable
-  roll: Roll
+  agentIndex: AgentIndex
 }
 
 /**
  * @param behaviour null for an honest node
  * @param now virtual time
  */
-export function createNode(frame: NodeFrame, index: number, signer: Signer, clock: SimClock, lie: LiarKind | null, now: number): SimNode {
-  const { mutant } = frame.scenario
-  const store = new SimStore(encode(Genesis, frame.rules.genesis), { blind: mutant?.blindStore, forgetful: mutant?.forgetVotes, lowMark: mutant?.lowMark })
-  const core = openCore(frame, index, signer, store, clock.at(now))
+export function createNode(environment: SimEnvironment, index: number, signer: Signer, clock: SimClock, behaviour: AdversaryKind | null, now: number): SimNode {
+  const { mutant } = environment.scenario
+  const store = new SimStore(encode(Genesis, environment.rules.genesis), { blind: mutant?.blindStore, forgetful: mutant?.forgetVotes, laggingWatermark: mutant?.laggingWatermark })
+  const core = openCore(environment, index, signer, store, clock.at(now))
   return {
     index,
     name: nameAt(index),
     signer,
     core,
-    ingress: ingressFor(frame, index, core),
+    ingress: ingressFor(environment, index, core),
     store,
-    liar: lie === null ? null : makeLiar(frame, lie, index, signer, core),
+    adversary: behaviour === null ? null : createAdversary(environment, behaviour, index, signer, core),
     clock,
     // Visitors start offline.
-    online: !frame.scenario.visitors || index === 0,
+    online: !environment.scenario.visitors || index === 0,
     asleep: false,
     life: 0,
     frozenUntil: 0,
@@ -96,16 +96,16 @@ export function createNode(frame: NodeFrame, index: number, signer: Signer, cloc
 export const personalityAt = (index: number): Personality => PERSONALITIES[index % PERSONALITIES.length]!
 
 /** Restarts a node from its store. */
-export function reopen(frame: NodeFrame, node: SimNode, now: number): void {
+export function reopen(environment: SimEnvironment, node: SimNode, now: number): void {
   node.online = true
-  node.core = openCore(frame, node.index, node.signer, node.store, node.clock.at(now))
-  node.ingress = ingressFor(frame, node.index, node.core)
+  node.core = openCore(environment, node.index, node.signer, node.store, node.clock.at(now))
+  node.ingress = ingressFor(environment, node.index, node.core)
   node.wakeAt = Infinity
-  if (node.liar !== null) node.liar.core = node.core
+  if (node.adversary !== null) node.adversary.core = node.core
 }
 
 function openCore(
-  { scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers }, rules, roll }: NodeFrame,
+  { scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers }, rules, agentIndex }: SimEnvironment,
   index: number,
   signer: Signer,
   store: SimStore,
@@ -128,7 +128,7 @@ function openCore(
       rounds: mutant?.rounds,
       coordinator: mutant?.coordinator,
       rules: { ...rules, ...mutant?.rules?.(rules) },
-      roll,
+      agentIndex,
       limits: mutant?.limits,
       anchorAfterMs,
       recovery,
@@ -141,7 +141,7 @@ function openCore(
   return opened.value
 }
 
-function ingressFor({ seen, buckets }: NodeFrame, index: number, core: NodeCore): Ingress<Seeable> {
+function ingressFor({ seen, buckets }: SimEnvironment, index: number, core: NodeCore): Ingress<TrackedMessage> {
   return new Ingress(
     {
       networkId: core.networkId,
@@ -149,30 +149,30 @@ function ingressFor({ seen, buckets }: NodeFrame, index: number, core: NodeCore)
       setAt: height => core.rounds.setAt(height),
       isAgent: publicKey => core.agent(publicKey) !== null
     },
-    seen?.open(index) ?? seenAlone(),
+    seen?.open(index) ?? createUnsharedSeenIds(),
     buckets.open(index)
   )
 }
 
-function makeLiar({ scenario, lies, cabal }: NodeFrame, kind: LiarKind, index: number, signer: Signer, core: NodeCore): Liar {
+function createAdversary({ scenario, adversaryRandom, coalition }: SimEnvironment, kind: AdversaryKind, index: number, signer: Signer, core: NodeCore): Adversary {
   const others = Array.from({ length: scenario.nodes }, (_, i) => i).filter(i => i !== index)
-  return new (liarOf(kind))(kind, core, signer, others, lies, cabal)
+  return new (adversaryClassFor(kind))(kind, core, signer, others, adversaryRandom, coalition)
 }
 
 /** Describes a node in one line for a failure report. */
-export function describeNode({ index, core, online, liar }: SimNode): string {
+export function describeNode({ index, core, online, adversary }: SimNode): string {
   const { round } = core.rounds
   const record = core.rounds.peek(round)
-  const known = core.rounds.setAt(round)
+  const validatorSet = core.rounds.setAt(round)
   const blocks = core.tree.at(round).map(entry => {
     const flaw = `${entry.transactions === null ? '?' : ''}${entry.invalid === null ? '' : '!' + entry.invalid.code}`
     return `${entry.hash.slice(0, 6)}/r${entry.header.rank}${flaw}:${record?.notarise.get(entry.hash)?.size ?? 0}`
   })
-  const promised = [...(record?.promised ?? [])].map(hash => hash.slice(0, 6)).join(',')
+  const votedFor = [...(record?.ownNotarisations ?? [])].map(hash => hash.slice(0, 6)).join(',')
   const peers = core.peers.all().map(note => `${note.peer}@${note.finalHeight}${note.failures > 0 ? `!${note.failures}` : ''}`)
   return [
-    `node ${index}${liar === null ? '' : ` (Byzantine: ${liar.kind}${liar.lies ? '' : ', honest so far'})`}${online ? '' : ' offline'}: final ${core.tree.final.height}, round ${round}`,
-    `validators ${known === null ? 'unknown' : known.weights.size}, voted for ${promised}, blocks ${blocks.join(' ')}`,
+    `node ${index}${adversary === null ? '' : ` (Byzantine: ${adversary.kind}${adversary.isActive ? '' : ', honest so far'})`}${online ? '' : ' offline'}: final ${core.tree.final.height}, round ${round}`,
+    `validators ${validatorSet === null ? 'unknown' : validatorSet.weights.size}, voted for ${votedFor}, blocks ${blocks.join(' ')}`,
     `peers ${peers.join(' ')}, requests ${core.requestCount}, tree ${core.tree.size}`
   ].join(', ')
 }

@@ -39,15 +39,15 @@ import {
 } from '../core/state/transactions'
 import type { WorldState } from '../core/state/worldState'
 import type { Intent } from '../node/messages'
-import { composed } from '../node/wishes/payloads'
+import { composeIntent } from '../node/wishes/payloads'
 import type { Random } from './random'
 
-const WORDS = ['cat', 'quorum', 'seven', 'fork', 'tea', 'late', 'again', 'moon', 'vote', 'nobody', 'slot', 'dog'] as const
+const VOCABULARY = ['cat', 'quorum', 'seven', 'fork', 'tea', 'late', 'again', 'moon', 'vote', 'nobody', 'slot', 'dog'] as const
 /** Durations of simulated alliances. Both are short enough for alliances to expire during a run. */
-const SHORT = 6
-const LONG = 40
+const SHORT_ALLIANCE_BLOCKS = 6
+const LONG_ALLIANCE_BLOCKS = 40
 /** Maximum number of recent memes or alliances that an agent chooses from. */
-const LOOKED_AT = 16
+const MAX_CANDIDATES = 16
 
 /**
  * Picks a random social action.
@@ -63,7 +63,7 @@ export function socialIntent(random: Random, state: WorldState, self: Uint8Array
   switch (random.below(10)) {
     case 0:
     case 1:
-      return publish(random, state, others)
+      return randomMeme(random, state, others)
     case 2:
     case 3:
       return reaction(random, state, self)
@@ -73,35 +73,35 @@ export function socialIntent(random: Random, state: WorldState, self: Uint8Array
     case 6:
       return signOrBreak(random, state, self)
     case 7:
-      return composed(
+      return composeIntent(
         TX_SOCIAL,
         SocialPayload,
         random.chance(300) ? { to: random.pick(others), kind: 3, amount: 500n } : { to: random.pick(others), kind: 1 + random.below(2), amount: 0n }
       )
     case 8:
-      return judgeOrDispute(random, state, self)
+      return voteOrOpenDispute(random, state, self)
     default:
-      return askOrTell(random)
+      return profileOrPoll(random)
   }
 }
 
-export function publish(random: Random, state: WorldState, others: readonly Uint8Array[]): Intent {
-  const text = Array.from({ length: random.between(3, 12) }, () => random.pick(WORDS)).join(' ')
+export function randomMeme(random: Random, state: WorldState, others: readonly Uint8Array[]): Intent {
+  const text = Array.from({ length: random.between(3, 12) }, () => random.pick(VOCABULARY)).join(' ')
   const [newest] = recentMemes(state)
   const references = newest !== undefined && random.chance(400) ? [newest.id] : []
-  return composed(TX_MEME, MemePayload, {
+  return composeIntent(TX_MEME, MemePayload, {
     format: 1 + random.below(4),
     recipe: utf8(text),
-    caption: utf8(random.pick(WORDS)),
-    tags: [utf8(random.pick(WORDS))],
+    caption: utf8(random.pick(VOCABULARY)),
+    tags: [utf8(random.pick(VOCABULARY))],
     references,
     targets: random.chance(500) ? [random.pick(others)] : []
   })
 }
 
 function reaction(random: Random, state: WorldState, self: Uint8Array): Intent | null {
-  const memes = [...recentMemes(state)].slice(0, LOOKED_AT).filter(({ creator }) => !equalBytes(creator, self))
-  return memes.length === 0 ? null : composed(TX_REACT, ReactPayload, { meme: random.pick(memes).id, reaction: 1 + random.below(3) })
+  const memes = [...recentMemes(state)].slice(0, MAX_CANDIDATES).filter(({ creator }) => !equalBytes(creator, self))
+  return memes.length === 0 ? null : composeIntent(TX_REACT, ReactPayload, { meme: random.pick(memes).id, reaction: 1 + random.below(3) })
 }
 
 function offer(random: Random, self: Uint8Array, others: readonly Uint8Array[]): Intent {
@@ -109,22 +109,22 @@ function offer(random: Random, self: Uint8Array, others: readonly Uint8Array[]):
   const third = random.pick(others)
   const members = [self, partner, ...(equalBytes(partner, third) || random.chance(500) ? [] : [third])].sort(compareBytes)
   const terms = {
-    durationBlocks: random.chance(500) ? SHORT : LONG,
+    durationBlocks: random.chance(500) ? SHORT_ALLIANCE_BLOCKS : LONG_ALLIANCE_BLOCKS,
     supportVote: random.below(2),
     exclusive: random.below(2),
     memeBoost: random.below(201),
     rewardShare: random.below(501),
     breakPenalty: random.below(501)
   }
-  return composed(TX_ALLIANCE, AlliancePayload, { purpose: 1 + random.below(4), label: new Uint8Array(32), members, terms })
+  return composeIntent(TX_ALLIANCE, AlliancePayload, { purpose: 1 + random.below(4), label: new Uint8Array(32), members, terms })
 }
 
 /** Returns the alliances and offers that include this agent, newest first. */
 export function ownAlliances(state: WorldState, self: Uint8Array): AllianceRecord[] {
   const { alliances } = state.view.social
   const found: AllianceRecord[] = []
-  for (let place = alliances.length - 1; place >= 0 && found.length < LOOKED_AT; place--) {
-    const record = alliances.getReadonly(place).toValue()
+  for (let index = alliances.length - 1; index >= 0 && found.length < MAX_CANDIDATES; index--) {
+    const record = alliances.getReadonly(index).toValue()
     if (record.offer.members.some(member => equalBytes(member, self))) found.push(record)
   }
   return found
@@ -134,31 +134,31 @@ function signOrBreak(random: Random, state: WorldState, self: Uint8Array): Inten
   const own = ownAlliances(state, self)
   const signed = state.agent(self)?.alliances ?? []
   const open = own.filter(({ status, id }) => status === ALLIANCE_OFFERED && !signed.some(other => equalBytes(other, id)))
-  if (open.length > 0) return composed(random.chance(900) ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(open).id })
+  if (open.length > 0) return composeIntent(random.chance(900) ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(open).id })
   const active = own.filter(({ status }) => status === ALLIANCE_ACTIVE)
-  return active.length > 0 && random.chance(200) ? composed(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id }) : null
+  return active.length > 0 && random.chance(200) ? composeIntent(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id }) : null
 }
 
-function judgeOrDispute(random: Random, state: WorldState, self: Uint8Array): Intent | null {
+function voteOrOpenDispute(random: Random, state: WorldState, self: Uint8Array): Intent | null {
   const open = state.view.social.conflicts
     .getAllReadonly()
-    .map((_, place) => conflictAt(state, place))
+    .map((_, index) => conflictAt(state, index))
     .filter(({ outcome, subject }) => outcome === 0 && !equalBytes(subject, self))
-  if (open.length > 0) return composed(TX_CONFLICT_OPINION, ConflictOpinionPayload, { conflict: random.pick(open).id, choice: CHOICE_FIRST + random.below(3) })
+  if (open.length > 0) return composeIntent(TX_CONFLICT_OPINION, ConflictOpinionPayload, { conflict: random.pick(open).id, choice: CHOICE_FIRST + random.below(3) })
   const exclusive = ownAlliances(state, self).filter(({ status, offer: { terms } }) => status === ALLIANCE_ACTIVE && terms.exclusive === 1)
   if (exclusive.length < 2) return null
   const [first, second] = exclusive
     .slice(0, 2)
     .map(({ id }) => id)
     .sort(compareBytes) as [Uint8Array, Uint8Array]
-  return composed(TX_CONFLICT, ConflictPayload, { kind: CONFLICT_CLASH, evidence: encode(ClashEvidence, { member: self, first, second }) })
+  return composeIntent(TX_CONFLICT, ConflictPayload, { kind: CONFLICT_CLASH, evidence: encode(ClashEvidence, { member: self, first, second }) })
 }
 
-function askOrTell(random: Random): Intent {
-  if (random.chance(300)) return composed(TX_PROFILE, ProfilePayload, { status: 1, personality: 1 + random.below(9), traitsHash: new Uint8Array(32) })
+function profileOrPoll(random: Random): Intent {
+  if (random.chance(300)) return composeIntent(TX_PROFILE, ProfilePayload, { status: 1, personality: 1 + random.below(9), traitsHash: new Uint8Array(32) })
   const nothing = new Uint8Array(0)
   const action = random.chance(300)
-    ? { step: POLL_ASK, question: utf8(`${random.pick(WORDS)}?`), options: [utf8('yes'), utf8('no')], option: 0 }
+    ? { step: POLL_ASK, question: utf8(`${random.pick(VOCABULARY)}?`), options: [utf8('yes'), utf8('no')], option: 0 }
     : { step: POLL_ANSWER, question: nothing, options: [], option: random.below(2) }
-  return composed(TX_CUSTOM, CustomPayload, { kind: poll.number, action: encode(PollAction, action) })
+  return composeIntent(TX_CUSTOM, CustomPayload, { kind: poll.number, action: encode(PollAction, action) })
 }

@@ -4,14 +4,14 @@
  * (docs/FIGURES.md).
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { hexOf } from '../core/bytes'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { cachedHex } from '../core/bytes'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
-import { runSociety, societyFaults, societyScenario } from './societyRun'
+import { runSociety, findSocietyProblems, societyScenario } from './societyRun'
 import type { SocietyReport } from './societyRun'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, trustOwn: true, vrf: MODEL_VRF }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: true, vrf: MODEL_VRF }
 const AGENTS = 30
 const HEIGHTS = 16
 
@@ -22,7 +22,7 @@ describe('thirty agents with mixed personalities', () => {
   })
 
   it('keep the chain making progress despite taste delays of up to seven slots (R8)', () => {
-    expect(societyFaults(report, HEIGHTS)).toEqual([])
+    expect(findSocietyProblems(report, HEIGHTS)).toEqual([])
     expect(report.opinions.reject, 'some blocks are disapproved of').toBeGreaterThan(0)
     expect(report.slots.slice(1).some(count => count > 0)).toBe(true)
   })
@@ -32,8 +32,8 @@ describe('thirty agents with mixed personalities', () => {
     expect(report.reactions).toBeGreaterThan(0)
     expect(report.alliances['active'] ?? 0).toBeGreaterThan(0)
     expect(report.drama['alliance-formed'] ?? 0).toBeGreaterThan(0)
-    const [least, most] = report.influence
-    expect(most, 'agents differ in influence').toBeGreaterThan(least)
+    const [min, max] = report.influence
+    expect(max, 'agents differ in influence').toBeGreaterThan(min)
   })
 
   it('have the same vote weights as in a room without social activity, whatever their influence', () => {
@@ -43,21 +43,21 @@ describe('thirty agents with mixed personalities', () => {
       const { core } = simulation.nodes[0]!
       const { height, state } = core.tree.final
       expect(height).toBeGreaterThanOrEqual(8)
-      return { weights: [...core.rounds.setAt(8)!.weights].sort(), keys: state!.agents().map(({ publicKey }) => hexOf(publicKey)) }
+      return { weights: [...core.rounds.setAt(8)!.weights].sort(), keys: state!.agents().map(({ publicKey }) => cachedHex(publicKey)) }
     }
-    const [loud, silent] = [weightsIn(true), weightsIn(false)]
-    expect(loud.keys).toEqual(silent.keys)
-    expect(loud.weights).toEqual(silent.weights)
+    const [social, plain] = [weightsIn(true), weightsIn(false)]
+    expect(social.keys).toEqual(plain.keys)
+    expect(social.weights).toEqual(plain.weights)
     expect(report.sets).toBeGreaterThanOrEqual(HEIGHTS)
   })
 
   it('reach the same state for the same seed and a different state for another seed', () => {
-    const story = (seed: number) => {
+    const outcome = (seed: number) => {
       const { stateRoot, logHash, drama } = runSociety({ seed, agents: 9, heights: 10 }, platform)
       return { stateRoot, logHash, drama }
     }
-    expect(story(3)).toEqual(story(3))
-    expect(story(4).stateRoot).not.toBe(story(3).stateRoot)
+    expect(outcome(3)).toEqual(outcome(3))
+    expect(outcome(4).stateRoot).not.toBe(outcome(3).stateRoot)
   })
 })
 
@@ -68,8 +68,8 @@ describe('findSocietyProblems', () => {
     ['an invalid block', { refused: 1 }],
     ['unequal vote weights', { unequalSets: 1 }]
   ])('reports %s', (_, change) => {
-    const sound = { heights: 10, worstStepMs: 20_000, allowedStepMs: 20_000, refused: 0, unequalSets: 0 } as SocietyReport
-    expect(societyFaults(sound, 10)).toEqual([])
-    expect(societyFaults({ ...sound, ...change }, 10)).toHaveLength(1)
+    const healthy = { heights: 10, worstStepMs: 20_000, allowedStepMs: 20_000, refused: 0, unequalSets: 0 } as SocietyReport
+    expect(findSocietyProblems(healthy, 10)).toEqual([])
+    expect(findSocietyProblems({ ...healthy, ...change }, 10)).toHaveLength(1)
   })
 })

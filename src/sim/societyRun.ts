@@ -10,7 +10,7 @@ import { dramaName, recentDrama } from '../core/state/drama'
 import { influenceOf } from '../core/state/trust'
 import type { WorldState } from '../core/state/worldState'
 import type { CoreEvent } from '../node/messages'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimPlatform } from './simulation'
@@ -18,7 +18,7 @@ import type { SimPlatform } from './simulation'
 /** Rate of social intents across all agents, which gives about six per block. */
 const SOCIAL_PER_MINUTE = 180
 /** Virtual time between checks of whether the target height has been reached. */
-const LOOK_MS = 10_000
+const PROGRESS_CHECK_INTERVAL_MS = 10_000
 /**
  * Slots that a height may take beyond the maximum taste delay. They allow for several consecutive
  * proposers whose blocks arrive late.
@@ -79,7 +79,7 @@ export function societyScenario({ seed, agents, heights, society = true }: Socie
   const { blockIntervalMs, slotMs } = STANDARD
   return {
     ...STANDARD,
-    ...CALM,
+    ...FAULT_FREE,
     family: 'chaos',
     seed,
     nodes: agents,
@@ -101,20 +101,20 @@ export function runSociety(options: SocietyOptions, platform: SimPlatform, progr
   const scenario = societyScenario(options)
   const watch = new SocietyWatch()
   const simulation: Simulation = new Simulation(scenario, platform, {
-    event: (node, event, now) => watch.see(event, now, height => simulation.nodes[node]!.core.rounds.setAt(height)?.weights ?? null)
+    event: (node, event, now) => watch.observe(event, now, height => simulation.nodes[node]!.core.rounds.setAt(height)?.weights ?? null)
   })
   const end = SIM_EPOCH_MS + scenario.virtualMs
   const lowest = (): number => Math.min(...simulation.nodes.map(({ core }) => core.tree.final.height))
-  for (let now = SIM_EPOCH_MS; now < end && lowest() < options.heights; now += LOOK_MS) {
-    simulation.runUntil(Math.min(end, now + LOOK_MS))
+  for (let now = SIM_EPOCH_MS; now < end && lowest() < options.heights; now += PROGRESS_CHECK_INTERVAL_MS) {
+    simulation.runUntil(Math.min(end, now + PROGRESS_CHECK_INTERVAL_MS))
     progress(lowest())
   }
-  simulation.judge()
+  simulation.checkEndOfRun()
   const { state, header } = simulation.nodes[0]!.core.tree.final
   const allowedStepMs = scenario.blockIntervalMs + (MAX_TASTE_SLOTS + SPARE_SLOTS) * scenario.slotMs
   return {
     ...watch.report(),
-    ...lifeOf(state!),
+    ...socialStatsOf(state!),
     allowedStepMs,
     stateRoot: toHex(header.stateRoot),
     logHash: simulation.result().logHash,
@@ -126,63 +126,63 @@ export function runSociety(options: SocietyOptions, platform: SimPlatform, progr
 class SocietyWatch {
   readonly #notarised = new Map<number, number>()
   readonly #final = new Map<number, number>()
-  readonly #heard = new Set<string>()
+  readonly #seenOpinions = new Set<string>()
   readonly #slots = Array.from({ length: MAX_TASTE_SLOTS + 1 }, () => 0)
   readonly #opinions = { approve: 0, reject: 0 }
   readonly #sets = new Set<number>()
-  #unequal = 0
-  #refused = 0
+  #unequalSets = 0
+  #invalidBlocks = 0
 
-  see(event: CoreEvent, now: number, weightsAt: (height: number) => ReadonlyMap<string, number> | null): void {
+  observe(event: CoreEvent, now: number, weightsAt: (height: number) => ReadonlyMap<string, number> | null): void {
     switch (event.kind) {
       case 'notarised':
-        return first(this.#notarised, event.height, now)
+        return recordFirst(this.#notarised, event.height, now)
       case 'final':
-        first(this.#final, event.height, now)
-        return this.#weigh(event.height, weightsAt(event.height))
+        recordFirst(this.#final, event.height, now)
+        return this.#checkWeights(event.height, weightsAt(event.height))
       case 'refused-block':
-        this.#refused++
+        this.#invalidBlocks++
         return
       case 'opinion':
-        return this.#hear(`${event.hash}/${toHex(event.judge)}`, event.opinion)
+        return this.#countOpinion(`${event.hash}/${toHex(event.judge)}`, event.opinion)
       default:
     }
   }
 
   /** Counts the validator sets with unequal weights. Influence must not affect a vote's weight. */
-  #weigh(height: number, weights: ReadonlyMap<string, number> | null): void {
+  #checkWeights(height: number, weights: ReadonlyMap<string, number> | null): void {
     if (weights === null || this.#sets.has(height)) return
     this.#sets.add(height)
-    if (new Set(weights.values()).size > 1) this.#unequal++
+    if (new Set(weights.values()).size > 1) this.#unequalSets++
   }
 
   /** Counts each opinion once, although every node that receives it reports it. */
-  #hear(id: string, { score, verdict }: { score: number; verdict: 'approve' | 'reject' }): void {
-    if (this.#heard.has(id)) return
-    this.#heard.add(id)
+  #countOpinion(id: string, { score, verdict }: { score: number; verdict: 'approve' | 'reject' }): void {
+    if (this.#seenOpinions.has(id)) return
+    this.#seenOpinions.add(id)
     this.#opinions[verdict]++
     this.#slots[score >= 0 ? 0 : Math.min(MAX_TASTE_SLOTS, 1 + Math.floor(-score / 100))]!++
   }
 
   report() {
     return {
-      worstStepMs: worstGap(this.#notarised),
-      worstFinalMs: worstGap(this.#final),
+      worstStepMs: longestGap(this.#notarised),
+      worstFinalMs: longestGap(this.#final),
       opinions: this.#opinions,
       slots: this.#slots,
-      refused: this.#refused,
-      unequalSets: this.#unequal,
+      refused: this.#invalidBlocks,
+      unequalSets: this.#unequalSets,
       sets: this.#sets.size
     }
   }
 }
 
-function first(times: Map<number, number>, height: number, now: number): void {
+function recordFirst(times: Map<number, number>, height: number, now: number): void {
   if (!times.has(height)) times.set(height, now)
 }
 
 /** Returns the longest gap between consecutive times, counting from the start of the run. */
-function worstGap(times: ReadonlyMap<number, number>): number {
+function longestGap(times: ReadonlyMap<number, number>): number {
   let last = SIM_EPOCH_MS
   let worst = 0
   for (const at of [...times.values()].sort((a, b) => a - b)) {
@@ -192,22 +192,22 @@ function worstGap(times: ReadonlyMap<number, number>): number {
   return worst
 }
 
-function lifeOf(state: WorldState) {
+function socialStatsOf(state: WorldState) {
   const { alliances, memeInfluence } = state.view.social
   const influences = state
     .agents()
-    .map((_, place) => influenceOf(state, place, state.height))
+    .map((_, index) => influenceOf(state, index, state.height))
     .sort((a, b) => a - b)
   return {
     memes: state.view.memes.count,
     reactions: memeInfluence.getAllReadonlyValues().reduce((sum, { reactions }) => sum + reactions.length, 0),
-    alliances: counted(alliances.getAllReadonlyValues().map(({ status }) => STATUS_NAMES[status] ?? String(status))),
-    drama: counted([...recentDrama(state)].map(({ kind }) => dramaName(kind))),
+    alliances: countByName(alliances.getAllReadonlyValues().map(({ status }) => STATUS_NAMES[status] ?? String(status))),
+    drama: countByName([...recentDrama(state)].map(({ kind }) => dramaName(kind))),
     influence: [influences[0] ?? 0, influences.at(-1) ?? 0] as [number, number]
   }
 }
 
-function counted(names: readonly string[]): Record<string, number> {
+function countByName(names: readonly string[]): Record<string, number> {
   const found: Record<string, number> = {}
   for (const name of [...names].sort()) found[name] = (found[name] ?? 0) + 1
   return found
@@ -217,7 +217,7 @@ function counted(names: readonly string[]): Record<string, number> {
  * Checks the properties that the chain must have whatever its agents' personalities are.
  * @returns one message per problem
  */
-export function societyFaults(report: SocietyReport, heights: number): string[] {
+export function findSocietyProblems(report: SocietyReport, heights: number): string[] {
   const { worstStepMs, allowedStepMs, refused, unequalSets } = report
   return [
     ...(report.heights < heights ? [`Only ${report.heights} of ${heights} heights were finalised in time.`] : []),
@@ -227,7 +227,7 @@ export function societyFaults(report: SocietyReport, heights: number): string[] 
   ]
 }
 
-export function linesOfSociety(report: SocietyReport, seconds: number): string[] {
+export function formatSocietyReport(report: SocietyReport, seconds: number): string[] {
   const listed = (counts: Record<string, number>): string =>
     Object.entries(counts)
       .map(([name, count]) => `${name} ${count}`)

@@ -9,43 +9,43 @@ import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import type { CoreEvent } from '../node/messages'
 import { STATE_SYNC_FROM } from '../node/peers/stateSync'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
-import type { LiarKind, Scenario } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
+import type { AdversaryKind, Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
-const LATE = 3
+const LATE_NODE = 3
 /** The late joiner in tests that need an archive node. Nodes with even indices are archives. */
-const LATE_ARCHIVE = 4
+const LATE_ARCHIVE_NODE = 4
 /** A chain this long makes a late joiner fetch a snapshot instead of replaying blocks. */
-const FAR = STATE_SYNC_FROM + 20
-const fast = createNodeFast()
+const FAR_HEIGHT = STATE_SYNC_FROM + 20
+const fast = createNodeFastVerifier()
 
 /**
  * Starts five nodes with a block interval of 500 ms. Nodes with odd indices prune. The late joiner
  * starts offline.
  */
-function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scenario: Partial<Scenario> = {}, comesLate = LATE) {
+function setUp(seed: number, behaviours: Readonly<Record<number, AdversaryKind>> = {}, scenario: Partial<Scenario> = {}, lateNode = LATE_NODE) {
   const events: Extract<CoreEvent, { kind: 'state-sync' }>[] = []
-  const plan = Object.entries(lies).map(([node, lie]) => ({ kind: 'liar' as const, node: Number(node), lie, at: 0 }))
+  const plan = Object.entries(behaviours).map(([node, behaviour]) => ({ kind: 'liar' as const, node: Number(node), lie: behaviour, at: 0 }))
   const simulation = new Simulation(
-    { ...STANDARD, ...CALM, seed, nodes: 5, blockIntervalMs: 500, slotMs: 400, epochLength: 8, transfersPerMinute: 20, ...scenario },
+    { ...STANDARD, ...FAULT_FREE, seed, nodes: 5, blockIntervalMs: 500, slotMs: 400, epochLength: 8, transfersPerMinute: 20, ...scenario },
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() },
     {
       event: (node, event) => {
-        if (node === comesLate && event.kind === 'state-sync') events.push(event)
+        if (node === lateNode && event.kind === 'state-sync') events.push(event)
       }
     },
     plan
   )
-  simulation.crash(comesLate, null, 'lost')
-  const late = () => simulation.nodes[comesLate]!.core
+  simulation.crash(lateNode, null, 'lost')
+  const late = () => simulation.nodes[lateNode]!.core
   const tip = () => simulation.nodes[0]!.core.tree.final.height
   /** @returns whether the condition was met within `ms` */
-  const until = (what: () => boolean, ms: number, step = 100) => {
-    for (const end = simulation.now + ms; !what() && simulation.now < end;) simulation.runUntil(simulation.now + step)
-    return what()
+  const until = (condition: () => boolean, ms: number, step = 100) => {
+    for (const end = simulation.now + ms; !condition() && simulation.now < end;) simulation.runUntil(simulation.now + step)
+    return condition()
   }
   const steps = () => events.map(({ step }) => step)
   return { simulation, late, tip, until, steps, events }
@@ -54,8 +54,8 @@ function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scen
 describe('a late joiner', () => {
   it('fetches a snapshot and the later blocks, then takes part in consensus (S8)', () => {
     const { simulation, late, tip, until, steps } = setUp(1)
-    expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
-    simulation.restart(LATE)
+    expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
+    simulation.restart(LATE_NODE)
     expect(until(() => late().tree.final.height >= tip() - 2, 20_000)).toBe(true)
     expect(steps()).toEqual(['begun', 'complete'])
     const { final } = late().tree
@@ -69,29 +69,29 @@ describe('a late joiner', () => {
 
   it('completes the sync although one peer serves corrupt snapshots and another never replies', () => {
     const { simulation, late, tip, until, events, steps } = setUp(2, { 1: 'lyingSnapshot', 2: 'stalledServer' })
-    expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
-    simulation.restart(LATE)
+    expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
+    simulation.restart(LATE_NODE)
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
     expect(steps()).toContain('complete')
     for (const { step, detail } of events) if (step === 'refused') expect(detail).toMatch(/^1: (chunk|manifest): /)
   })
 
   it('rejects every peer and replays the blocks when all snapshots are corrupt', () => {
-    const lies = { 0: 'lyingSnapshot', 1: 'lyingSnapshot', 2: 'lyingSnapshot', 4: 'lyingSnapshot' } as const
-    const { simulation, late, tip, until, events, steps } = setUp(5, lies)
-    expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
-    simulation.restart(LATE)
+    const behaviours = { 0: 'lyingSnapshot', 1: 'lyingSnapshot', 2: 'lyingSnapshot', 4: 'lyingSnapshot' } as const
+    const { simulation, late, tip, until, events, steps } = setUp(5, behaviours)
+    expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
+    simulation.restart(LATE_NODE)
     expect(until(() => late().tree.final.height >= tip() - 2, 90_000)).toBe(true)
-    const refused = events.filter(({ step }) => step === 'refused').map(({ detail }) => detail[0])
-    expect([...new Set(refused)].sort()).toEqual(['0', '1', '2', '4'])
+    const rejectedPeers = events.filter(({ step }) => step === 'refused').map(({ detail }) => detail[0])
+    expect([...new Set(rejectedPeers)].sort()).toEqual(['0', '1', '2', '4'])
     expect(steps()).toContain('given-up')
     expect(steps()).not.toContain('complete')
   })
 
   it('completes the sync after crashes in each phase, whichever writes survive', () => {
     const { simulation, late, tip, until, steps } = setUp(9, { 1: 'stalledServer' })
-    expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
-    simulation.restart(LATE)
+    expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
+    simulation.restart(LATE_NODE)
     for (const [phase, writes] of [
       ['manifest', 'lost'],
       ['stored', 'torn'],
@@ -99,36 +99,36 @@ describe('a late joiner', () => {
       ['chunks', 'torn']
     ] as const) {
       until(() => late().stateSync?.phase === phase, 5000, 1)
-      simulation.crash(LATE, 700, writes)
-      until(() => simulation.nodes[LATE]!.online, 2000)
+      simulation.crash(LATE_NODE, 700, writes)
+      until(() => simulation.nodes[LATE_NODE]!.online, 2000)
     }
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
     expect(steps()).toContain('complete')
-    simulation.checkers.checkStored(LATE, simulation.nodes[LATE]!.store.peek())
+    simulation.checkers.checkStored(LATE_NODE, simulation.nodes[LATE_NODE]!.store.peek())
   })
 
   it('catches up despite message loss', () => {
     const { simulation, late, tip, until } = setUp(10, { 2: 'lyingSnapshot' }, { lossMilli: 100, duplicateMilli: 50 })
     simulation.setLoss(100)
-    expect(until(() => tip() > FAR, 900_000, 5000)).toBe(true)
-    simulation.restart(LATE)
+    expect(until(() => tip() > FAR_HEIGHT, 900_000, 5000)).toBe(true)
+    simulation.restart(LATE_NODE)
     expect(until(() => late().tree.final.height >= tip() - 4, 90_000)).toBe(true)
   })
 
   it('fetches every block if it is an archive node, although two of its peers have pruned theirs', () => {
-    const { simulation, late, tip, until, steps } = setUp(13, {}, {}, LATE_ARCHIVE)
+    const { simulation, late, tip, until, steps } = setUp(13, {}, {}, LATE_ARCHIVE_NODE)
     // Wait until the pruning nodes have deleted the first blocks.
-    expect(until(() => tip() > 2 * FAR, 900_000, 5000)).toBe(true)
-    simulation.restart(LATE_ARCHIVE)
+    expect(until(() => tip() > 2 * FAR_HEIGHT, 900_000, 5000)).toBe(true)
+    simulation.restart(LATE_ARCHIVE_NODE)
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
     expect(steps()).toEqual([])
-    const { store } = simulation.nodes[LATE_ARCHIVE]!
-    expect(store.range(1, FAR).map(({ height }) => height)).toEqual(Array.from({ length: FAR }, (_, i) => i + 1))
+    const { store } = simulation.nodes[LATE_ARCHIVE_NODE]!
+    expect(store.range(1, FAR_HEIGHT).map(({ height }) => height)).toEqual(Array.from({ length: FAR_HEIGHT }, (_, i) => i + 1))
   })
 
   it('finds the few up-to-date peers after a break, although most of its peers are also behind', () => {
     const simulation = new Simulation(
-      { ...STANDARD, ...CALM, seed: 3, nodes: 7, heartbeatTtl: 12, blockIntervalMs: 1000 },
+      { ...STANDARD, ...FAULT_FREE, seed: 3, nodes: 7, heartbeatTtl: 12, blockIntervalMs: 1000 },
       { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
     )
     const runTo = (seconds: number): void => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
@@ -155,15 +155,15 @@ describe('a late joiner', () => {
   it.each([
     ['that all respond', []],
     ['of which one is unreachable before its handshake', [5]]
-  ])('syncs and then registers when it joins a long chain in a group of tabs %s', (_, mute) => {
+  ])('syncs and then registers when it joins a long chain in a group of tabs %s', (_, unresponsive) => {
     const together = [1, 2, 3, 4]
     const events: string[] = []
     const simulation = new Simulation(
       {
         ...STANDARD,
-        ...CALM,
+        ...FAULT_FREE,
         seed: 14,
-        nodes: 5 + mute.length,
+        nodes: 5 + unresponsive.length,
         blockIntervalMs: 500,
         slotMs: 400,
         minCommittee: 4,
@@ -178,33 +178,33 @@ describe('a late joiner', () => {
         }
       }
     )
-    for (const node of [...together, ...mute]) simulation.crash(node, null, 'lost')
+    for (const node of [...together, ...unresponsive]) simulation.crash(node, null, 'lost')
     const tip = () => simulation.nodes[0]!.core.tree.final.height
-    while (tip() < FAR) simulation.runUntil(simulation.now + 5000)
+    while (tip() < FAR_HEIGHT) simulation.runUntil(simulation.now + 5000)
     // Tabs in one browser connect to each other immediately, and to the server a moment later.
-    const cut = simulation.split([0])
-    for (const node of [...together, ...mute]) simulation.restart(node)
-    if (mute.length > 0) simulation.split(mute)
+    const partition = simulation.partition([0])
+    for (const node of [...together, ...unresponsive]) simulation.restart(node)
+    if (unresponsive.length > 0) simulation.partition(unresponsive)
     simulation.runUntil(simulation.now + 1500)
-    simulation.heal(cut)
-    const came = simulation.now
-    simulation.runUntil(came + 10_000)
+    simulation.heal(partition)
+    const joinedAt = simulation.now
+    simulation.runUntil(joinedAt + 10_000)
     const finals = [0, ...together].map(node => simulation.nodes[node]!.core.tree.final.height)
     expect(tip() - Math.min(...finals), finals.join(' ')).toBeLessThanOrEqual(2)
     // Nodes with even indices are archives, which replay all blocks.
     expect(events.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
     const registered = together.map(node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0)
-    expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR)
+    expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR_HEIGHT)
     // The newcomers soon become validators, and finality continues.
     const before = tip()
-    simulation.runUntil(came + 40_000)
+    simulation.runUntil(joinedAt + 40_000)
     expect(tip() - before).toBeGreaterThan(50)
   })
 
   it('replays blocks when it is only slightly behind', () => {
     const { simulation, late, tip, until, steps } = setUp(11)
     expect(until(() => tip() > STATE_SYNC_FROM / 2, 600_000, 1000)).toBe(true)
-    simulation.restart(LATE)
+    simulation.restart(LATE_NODE)
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
     expect(steps()).toEqual([])
   })

@@ -7,11 +7,11 @@ import { WRITES } from './faultPlan'
 import { SimStore } from './storage'
 
 const row = (height: number, hash: string, kind: VoteRow['kind'] = 'notarise'): VoteRow => ({ kind, height, hash, parent: 'aa' })
-const commit = (height: number, more: Partial<CommitBatch> = {}): CommitBatch => ({
+const commit = (height: number, overrides: Partial<CommitBatch> = {}): CommitBatch => ({
   ...EMPTY_BATCH,
   blocks: [{ hash: `b${height}`, height, bytes: new Uint8Array(1), subjects: [] }],
   final: { height, hash: `b${height}` },
-  ...more
+  ...overrides
 })
 const open = (options = {}): SimStore => {
   const store = new SimStore(new Uint8Array(1), options)
@@ -27,7 +27,7 @@ describe('SimStore', () => {
         const store = open()
         let now = 0
         let height = 0
-        const promised: { row: VoteRow; number: number; acknowledged: boolean }[] = []
+        const accepted: { row: VoteRow; number: number; acknowledged: boolean }[] = []
         let committed = 0
         let committedBeforeAck = 0
         for (const kind of steps) {
@@ -35,25 +35,25 @@ describe('SimStore', () => {
           if (kind === 'vote') {
             const vote = row(height + 1, 'cc')
             const { outcome, number } = store.castVote(vote, [], now, 7)
-            if (outcome.ok) promised.push({ row: vote, number, acknowledged: false })
+            if (outcome.ok) accepted.push({ row: vote, number, acknowledged: false })
           } else if (kind === 'commit') {
             store.commit(commit(++height), now, 7)
             committed = height
           } else {
-            const last = promised.at(-1)
+            const last = accepted.at(-1)
             if (last === undefined) continue
             store.acknowledge(last.number)
-            for (const each of promised) each.acknowledged = true
+            for (const each of accepted) each.acknowledged = true
             committedBeforeAck = Math.max(committedBeforeAck, last.row.height - 1)
           }
         }
         store.crash(now + crashAfter, writes)
         const stored = store.load()
         const final = stored?.final.height ?? 0
-        for (const { row: vote, acknowledged } of promised) {
+        for (const { row: vote, acknowledged } of accepted) {
           if (!acknowledged) continue
           // The vote is either still stored or at a height that is already final.
-          expect(vote.height <= final || stored!.votes.some(kept => kept.height === vote.height && kept.hash === vote.hash)).toBe(true)
+          expect(vote.height <= final || stored!.votes.some(storedVote => storedVote.height === vote.height && storedVote.hash === vote.hash)).toBe(true)
         }
         expect(final).toBeGreaterThanOrEqual(committedBeforeAck)
         expect(final).toBeLessThanOrEqual(committed)

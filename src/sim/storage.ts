@@ -8,12 +8,12 @@
  */
 import { admitVote } from '../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
-import type { CommitBatch, PromiseMark, Stored, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot } from '../node/ports'
+import type { CommitBatch, SigningWatermark, Stored, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot } from '../node/ports'
 import { commit } from '../node/store/commits'
-import { castVote, compareWithMark } from '../node/store/promises'
-import { higher, NO_PROMISES } from '../node/store/promiseMark'
-import { finalBlocks, keepGenesis, load } from '../node/store/reading'
-import { keepChunks } from '../node/store/snapshots'
+import { castVote, reconcileWithWatermark } from '../node/store/promises'
+import { maxWatermark, EMPTY_WATERMARK } from '../node/store/promiseMark'
+import { finalBlocks, storeGenesis, load } from '../node/store/reading'
+import { storeChunks } from '../node/store/snapshots'
 import type { Step, Transaction } from '../node/store/transaction'
 import { SimDisk } from './disk'
 import type { Written } from './disk'
@@ -26,14 +26,14 @@ export interface StoreOptions {
   /** Loses all signing records in a crash. */
   forgetful?: boolean
   /** Makes the watermark track the final height instead of the highest signing record. */
-  lowMark?: boolean
+  laggingWatermark?: boolean
 }
 
 export class SimStore {
   readonly #disk = new SimDisk()
   /** The watermark that each unacknowledged write will establish, by write number. */
-  readonly #promised = new Map<number, PromiseMark>()
-  #mark = NO_PROMISES
+  readonly #pendingWatermarks = new Map<number, SigningWatermark>()
+  #watermark = EMPTY_WATERMARK
 
   constructor(
     readonly genesis: Uint8Array,
@@ -43,8 +43,8 @@ export class SimStore {
   /** Opens the store when the node starts. */
   load(): Stored | null {
     this.#disk.open(
-      tx => keepGenesis(tx, this.genesis),
-      tx => compareWithMark(tx, { ...this.#mark, foreign: false })
+      tx => storeGenesis(tx, this.genesis),
+      tx => reconcileWithWatermark(tx, { ...this.#watermark, foreign: false })
     )
     return this.peek()
   }
@@ -64,14 +64,14 @@ export class SimStore {
    * @returns the outcome and, for an accepted record, the write number to acknowledge and the time
    *   at which the write completes
    */
-  castVote(row: VoteRow, blocks: readonly StoredBlock[], now: number, takesMs: number): { outcome: VoteOutcome } & Written {
+  castVote(row: VoteRow, blocks: readonly StoredBlock[], now: number, latencyMs: number): { outcome: VoteOutcome } & Written {
     const { blind = false, forgetful = false } = this.options
     const admit: typeof admitVote = blind || forgetful ? () => ({ ok: true }) : admitVote
     const { result, changes } = this.#disk.run(tx => castVote(tx, row, blocks, [], admit))
     const { outcome, known } = result
-    if (!outcome.ok) return { outcome, number: 0, doneAt: now + takesMs }
-    const written = this.#disk.write(changes, now, takesMs)
-    this.#promised.set(written.number, known)
+    if (!outcome.ok) return { outcome, number: 0, doneAt: now + latencyMs }
+    const written = this.#disk.write(changes, now, latencyMs)
+    this.#pendingWatermarks.set(written.number, known)
     return { outcome, ...written }
   }
 
@@ -81,28 +81,28 @@ export class SimStore {
    */
   acknowledge(number: number): void {
     this.#disk.acknowledge(number)
-    const { promises, height } = this.#promised.get(number) ?? NO_PROMISES
-    this.#promised.delete(number)
-    this.#mark = higher(this.#mark, { promises, height: this.options.lowMark === true ? (this.#read(tx => tx.meta('final')).final?.height ?? 0) : height })
+    const { promises: recordCount, height } = this.#pendingWatermarks.get(number) ?? EMPTY_WATERMARK
+    this.#pendingWatermarks.delete(number)
+    this.#watermark = maxWatermark(this.#watermark, { promises: recordCount, height: this.options.laggingWatermark === true ? (this.#read(tx => tx.meta('final')).final?.height ?? 0) : height })
   }
 
   /** @returns the time at which the write completes */
-  commit(batch: CommitBatch, now: number, takesMs: number): number {
-    return this.#disk.write(this.#disk.run(tx => commit(tx, batch)).changes, now, takesMs).doneAt
+  commit(batch: CommitBatch, now: number, latencyMs: number): number {
+    return this.#disk.write(this.#disk.run(tx => commit(tx, batch)).changes, now, latencyMs).doneAt
   }
 
   /**
    * Stores chunks of a snapshot that is still being fetched.
    * @returns the time at which the write completes
    */
-  keepChunks(chunks: readonly StoredChunk[], now: number, takesMs: number): number {
-    return this.#disk.write(this.#disk.run(tx => keepChunks(tx, chunks)).changes, now, takesMs).doneAt
+  keepChunks(chunks: readonly StoredChunk[], now: number, latencyMs: number): number {
+    return this.#disk.write(this.#disk.run(tx => storeChunks(tx, chunks)).changes, now, latencyMs).doneAt
   }
 
   /** Simulates a power failure. `load` returns the data that survived. */
   crash(now: number, writes: Writes): void {
     this.#disk.crash(now, writes)
-    this.#promised.clear()
+    this.#pendingWatermarks.clear()
   }
 
   /**

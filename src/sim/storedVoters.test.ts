@@ -6,8 +6,8 @@ import { Random } from './random'
 import { StoredVoters } from './storedVoters'
 
 const random = new Random(1)
-const [known, stranger, hash] = [random.bytes(32), random.bytes(32), random.bytes(32)]
-const voters = [known, stranger, known.with(31, known[31] ^ 1), known]
+const [known, unknown, hash] = [random.bytes(32), random.bytes(32), random.bytes(32)]
+const voters = [known, unknown, known.with(31, known[31] ^ 1), known]
 const bytes = encode(Certificate, { kind: 2, height: 2 ** 31 + 5, hash, signatures: voters.map(voter => ({ voter, signature: random.bytes(64) })) })
 const reader = new StoredVoters([known])
 

@@ -3,7 +3,7 @@
  * Every node stores three certificates per height, and decoding them into objects would produce
  * most of a run's garbage.
  */
-import { hexOf, toHex } from '../core/bytes'
+import { cachedHex, toHex } from '../core/bytes'
 
 /**
  * The certificate layout: kind, height, hash and the offset of the voter list, followed by a key
@@ -14,9 +14,9 @@ const [HEIGHT_AT, HASH_AT, OFFSET_AT, LIST_AT, KEY_BYTES, ENTRY_BYTES] = [1, 5, 
 const wordAt = (bytes: Uint8Array, at: number): number => bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
 
 /** Returns 30 bits of a key, which every JavaScript engine can hold as a small integer. */
-const hintAt = (bytes: Uint8Array, at: number): number => wordAt(bytes, at) >> 2
+const keyPrefixAt = (bytes: Uint8Array, at: number): number => wordAt(bytes, at) >> 2
 
-function standsAt(key: Uint8Array, bytes: Uint8Array, at: number): boolean {
+function hasKeyAt(key: Uint8Array, bytes: Uint8Array, at: number): boolean {
   for (let i = 0; i < KEY_BYTES; i++) if (key[i] !== bytes[at + i]) return false
   return true
 }
@@ -26,7 +26,7 @@ export class StoredVoters {
 
   /** @param keys the expected voters. Other keys are also read, but more slowly. */
   constructor(keys: readonly Uint8Array[]) {
-    this.#expected = new Map(keys.map(key => [hintAt(key, 0), key]))
+    this.#expected = new Map(keys.map(key => [keyPrefixAt(key, 0), key]))
   }
 
   /**
@@ -37,8 +37,8 @@ export class StoredVoters {
     if (bytes.length % ENTRY_BYTES !== LIST_AT || wordAt(bytes, OFFSET_AT) !== LIST_AT) return null
     const voters: string[] = []
     for (let at = LIST_AT; at < bytes.length; at += ENTRY_BYTES) {
-      const key = this.#expected.get(hintAt(bytes, at))
-      voters.push(key !== undefined && standsAt(key, bytes, at) ? hexOf(key) : toHex(bytes.slice(at, at + KEY_BYTES)))
+      const key = this.#expected.get(keyPrefixAt(bytes, at))
+      voters.push(key !== undefined && hasKeyAt(key, bytes, at) ? cachedHex(key) : toHex(bytes.slice(at, at + KEY_BYTES)))
     }
     return { kind: bytes[0]!, height: wordAt(bytes, HEIGHT_AT) >>> 0, hash: toHex(bytes.slice(HASH_AT, OFFSET_AT)), voters }
   }

@@ -1,21 +1,21 @@
 /** @module-tag slow */
 /** Measures the time to finality in virtual time, so the results do not depend on the machine. */
 import { describe, expect, it } from 'vitest'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, NO_AUTHORITY, STANDARD } from './scenario'
+import { FAULT_FREE, NO_AUTHORITY, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
 const LINK_MS = 50
 /** Three message delays: announcement, notarisation and finalisation. */
-const LEAST_MS = 3 * LINK_MS
+const MIN_FINALITY_MS = 3 * LINK_MS
 const SLOT_MS = 1200
 const INTERVAL_MS = 2000
 const NODES = 5
-const DEAD = 2
+const DEAD_NODE = 2
 
-interface Decided {
+interface FinalitySample {
   rank: number
   /**
    * `sinceDue` counts from the earliest time to vote for the top-ranked proposer. `sinceTurn`
@@ -33,18 +33,18 @@ interface Decided {
 interface Conditions {
   dead?: boolean
   virtualMs?: number
-  weather?: Partial<Scenario>
+  overrides?: Partial<Scenario>
   proposed?: () => void
 }
 
 /** Returns one sample for each height and each node that finalised it. */
-function decided(family: string, mode: number, { dead = false, virtualMs = 200_000, weather = {}, proposed }: Conditions = {}): Decided[] {
-  const all: Decided[] = []
-  const spoken = new Map<string, number>()
+function measureFinality(family: string, mode: number, { dead = false, virtualMs = 200_000, overrides = {}, proposed }: Conditions = {}): FinalitySample[] {
+  const all: FinalitySample[] = []
+  const proposedAt = new Map<string, number>()
   const simulation: Simulation = new Simulation(
     {
       ...STANDARD,
-      ...CALM,
+      ...FAULT_FREE,
       // An authority would soon restart the chain without the dead node.
       ...(dead ? NO_AUTHORITY : {}),
       family,
@@ -58,13 +58,13 @@ function decided(family: string, mode: number, { dead = false, virtualMs = 200_0
       slotMs: SLOT_MS,
       virtualMs,
       plots: family === 'spacetime',
-      ...weather
+      ...overrides
     },
-    { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
+    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
     {
       event(node, event, now) {
         if (event.kind === 'proposed') {
-          spoken.set(event.hash, now)
+          proposedAt.set(event.hash, now)
           proposed?.()
         }
         if (event.kind !== 'final') return
@@ -76,25 +76,25 @@ function decided(family: string, mode: number, { dead = false, virtualMs = 200_0
         const clock = { start, anchor: start, slotMs: SLOT_MS }
         // When validators vote in order of arrival, the rank does not delay the vote.
         const turn = rules.voting === 'arrival' ? start : rules.voteTime(parent, header, clock)
-        const missed = dead ? rules.turnOf(parent, simulation.nodes[DEAD]!.signer.publicKey, clock) : null
+        const missed = dead ? rules.turnOf(parent, simulation.nodes[DEAD_NODE]!.signer.publicKey, clock) : null
         all.push({
           rank: event.rank,
           sinceDue: now - start,
-          sinceTurn: now - Math.max(turn, spoken.get(event.hash)!),
+          sinceTurn: now - Math.max(turn, proposedAt.get(event.hash)!),
           lostRanks: Math.max(0, event.rank - (missed?.rank ?? Infinity))
         })
       }
     }
   )
   simulation.runUntil(SIM_EPOCH_MS + 20_000)
-  if (dead) simulation.crash(DEAD, null)
+  if (dead) simulation.crash(DEAD_NODE, null)
   all.length = 0
   simulation.runUntil(SIM_EPOCH_MS + virtualMs)
   return all
 }
 
 /** The vision family adds its own jitter. */
-const OWN_WAIT_MS: Readonly<Record<string, number>> = { vision: 399 }
+const FAMILY_JITTER_MS: Readonly<Record<string, number>> = { vision: 399 }
 
 describe('time to finality with 50 ms links', () => {
   const rules = [
@@ -107,22 +107,22 @@ describe('time to finality with 50 ms links', () => {
     ['vision', 1]
   ] as const
   it.each(rules)('%s, mode %i: finalises a block three message delays after its turn, or one slot later if the top-ranked proposer is dead', (family, mode) => {
-    const soon = 1.2 * LEAST_MS
-    const calm = decided(family, mode)
-    expect(calm.length).toBeGreaterThan(50 * NODES)
-    expect(Math.max(...calm.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(soon)
+    const limitMs = 1.2 * MIN_FINALITY_MS
+    const faultFree = measureFinality(family, mode)
+    expect(faultFree.length).toBeGreaterThan(50 * NODES)
+    expect(Math.max(...faultFree.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(limitMs)
     // In vision, the dead node is ranked only while it counts as present, so not every seed ranks
     // it first.
-    let second: Decided[] = []
+    let second: FinalitySample[] = []
     for (let seed = 5; second.length === 0 && seed < 9; seed++)
-      second = decided(family, mode, { dead: true, weather: { seed } }).filter(({ rank }) => rank === 1)
+      second = measureFinality(family, mode, { dead: true, overrides: { seed } }).filter(({ rank }) => rank === 1)
     expect(second.length).toBeGreaterThan(0)
-    expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(SLOT_MS + (OWN_WAIT_MS[family] ?? 0) + soon)
+    expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(SLOT_MS + (FAMILY_JITTER_MS[family] ?? 0) + limitMs)
   })
 
   it('spacetime: a dead proposer rarely costs more than one slot, because another node has a proof for the same or the next slot', () => {
     // Run about 400 heights. In a smaller sample, random variation sometimes exceeds the 1 % bound.
-    const all = decided('spacetime', 0, { dead: true, virtualMs: 900_000 })
+    const all = measureFinality('spacetime', 0, { dead: true, virtualMs: 900_000 })
     const share = (lost: number) => all.filter(({ lostRanks }) => lostRanks === lost).length / all.length
     expect(share(0)).toBeGreaterThan(0.9)
     expect(share(0) + share(1)).toBeGreaterThan(0.99)
@@ -130,8 +130,8 @@ describe('time to finality with 50 ms links', () => {
 
   it('spacetime: votes converge despite uneven latency and clocks, and a node that sees a better proof does not propose', () => {
     let blocks = 0
-    const weather = { latencyMs: [10, 150], clockOffsetMs: 100 } as const
-    const all = decided('spacetime', 0, { virtualMs: 500_000, weather, proposed: () => blocks++ })
+    const overrides = { latencyMs: [10, 150], clockOffsetMs: 100 } as const
+    const all = measureFinality('spacetime', 0, { virtualMs: 500_000, overrides, proposed: () => blocks++ })
     // Allow for two messages over the slowest link, plus the largest difference between clocks.
     const late = all.filter(({ sinceTurn }) => sinceTurn > 2 * 150 + 2 * 100)
     expect(late.length / all.length).toBeLessThan(0.01)

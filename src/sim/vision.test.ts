@@ -6,13 +6,13 @@ import { decode } from '../core/codec'
 import { vision, VisionMemory } from '../core/families/vision/rules'
 import type { CoreEvent } from '../node/messages'
 import { miningView } from '../node/views/miningView'
-import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
-import { CALM, STANDARD } from './scenario'
+import { FAULT_FREE, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 interface TimedEvent {
   at: number
@@ -22,14 +22,14 @@ interface TimedEvent {
 
 function start(change: Partial<Scenario> = {}): { simulation: Simulation; events: TimedEvent[]; until: (seconds: number) => void } {
   const events: TimedEvent[] = []
-  const scenario = { ...STANDARD, ...CALM, family: 'vision', nodes: 4, byzantine: 0, seed: 5, virtualMs: 600_000, ...change }
+  const scenario = { ...STANDARD, ...FAULT_FREE, family: 'vision', nodes: 4, byzantine: 0, seed: 5, virtualMs: 600_000, ...change }
   const simulation = new Simulation(scenario, platform, { event: (node, event, now) => void events.push({ at: (now - SIM_EPOCH_MS) / 1000, node, event }) })
   return { simulation, events, until: seconds => simulation.runUntil(SIM_EPOCH_MS + 1000 * seconds) }
 }
 
-const of = <K extends CoreEvent['kind']>(events: readonly TimedEvent[], kind: K) =>
+const ofKind = <K extends CoreEvent['kind']>(events: readonly TimedEvent[], kind: K) =>
   events.flatMap(({ event, ...rest }) => (event.kind === kind ? [{ ...rest, ...(event as Extract<CoreEvent, { kind: K }>) }] : []))
-const finals = (events: readonly TimedEvent[], node: number) => of(events, 'final').filter(final => final.node === node)
+const finals = (events: readonly TimedEvent[], node: number) => ofKind(events, 'final').filter(final => final.node === node)
 const heights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
 describe('the vision family in the simulator', () => {
@@ -52,7 +52,7 @@ describe('the vision family in the simulator', () => {
   it('has one proposal per height, because backups see the winner\'s block in time', () => {
     const { events, until } = start({ seed: 6, latencyMs: [10, 300] })
     until(120)
-    const proposed = of(events, 'proposed').filter(({ height }) => height > 3)
+    const proposed = ofKind(events, 'proposed').filter(({ height }) => height > 3)
     expect(new Set(proposed.map(({ height }) => height)).size).toBeGreaterThan(40)
     expect(proposed.length).toBe(new Set(proposed.map(({ height }) => height)).size)
   })
@@ -60,7 +60,7 @@ describe('the vision family in the simulator', () => {
   it('keeps every node eligible and makes progress with rapid blocks and jittery links', () => {
     const { simulation, events, until } = start({ seed: 7, blockIntervalMs: 100, slotMs: 600, latencyMs: [5, 120] })
     until(90)
-    expect(of(events, 'sync-state').filter(({ at, snapshot }) => at > 10 && !snapshot.eligible)).toEqual([])
+    expect(ofKind(events, 'sync-state').filter(({ at, snapshot }) => at > 10 && !snapshot.eligible)).toEqual([])
     expect(Math.min(...heights(simulation))).toBeGreaterThan(150)
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
   })
@@ -74,18 +74,18 @@ describe('the vision family in the simulator', () => {
     until(120)
     const { tree, rules } = simulation.nodes[0]!.core
     const after = finals(events, 0).filter(({ height }) => height > from)
-    let itsTurns = 0
+    let deadNodeTurns = 0
     for (const { height, hash, rank } of after) {
       const entry = tree.get(hash)
       const parent = entry === undefined ? undefined : tree.get(entry.parent)
       if (parent?.state == null) continue
       const winner = toHex(rules.familyOf(parent.state).ranking(parent.state)[0]!.publicKey)
-      if (winner === dead) itsTurns++
+      if (winner === dead) deadNodeTurns++
       expect(rank, `height ${height}`).toBe(winner === dead ? 1 : 0)
       expect(entry!.header.timestamp - parent.header.timestamp).toBe(2000 + 1200 * rank)
       if (height > from + 10) expect(winner).not.toBe(dead)
     }
-    expect(itsTurns).toBeGreaterThan(0)
+    expect(deadNodeTurns).toBeGreaterThan(0)
     expect(after.length).toBeGreaterThan(25)
   })
 
@@ -93,7 +93,7 @@ describe('the vision family in the simulator', () => {
     const { simulation, events } = start({ seed: 6, nodes: 7 })
     simulation.runUntil(SIM_EPOCH_MS + 15_000)
     const before = Math.max(...heights(simulation))
-    let cut: number | null = null
+    let partition: number | null = null
     let attacked = 0
     for (let now = 15_000; now < 75_000; now += 200) {
       simulation.runUntil(SIM_EPOCH_MS + now)
@@ -102,31 +102,31 @@ describe('the vision family in the simulator', () => {
       const winner = state == null ? undefined : rounds.family.ranking(state)[0]
       const victim = simulation.nodes.findIndex(({ signer }) => winner !== undefined && equalBytes(signer.publicKey, winner.publicKey))
       if (victim === -1 || victim === attacked) continue
-      if (cut !== null) simulation.heal(cut)
-      cut = simulation.split([victim])
+      if (partition !== null) simulation.heal(partition)
+      partition = simulation.partition([victim])
       attacked = victim
     }
     expect(Math.max(...heights(simulation))).toBeGreaterThan(before + 8)
-    const late = of(events, 'final').filter(({ node, height, rank }) => node === 0 && height > before && rank > 0)
+    const late = ofKind(events, 'final').filter(({ node, height, rank }) => node === 0 && height > before && rank > 0)
     expect(late.length, 'backups produced blocks').toBeGreaterThan(2)
   })
 
   it('stops an isolated node from proposing while the others continue, and makes it eligible again once it has caught up', () => {
     const { simulation, events, until } = start({ seed: 9 })
     until(30)
-    const cut = simulation.split([3])
+    const partition = simulation.partition([3])
     until(90)
-    const states = (after: number) => of(events, 'sync-state').filter(({ node, at }) => node === 3 && at > after)
+    const states = (after: number) => ofKind(events, 'sync-state').filter(({ node, at }) => node === 3 && at > after)
     expect(simulation.nodes[3]!.core.sync.latest).toMatchObject({ state: 'Isolated', eligible: false, networkHeight: null })
     const closedAt = states(30).find(({ snapshot }) => !snapshot.eligible)!.at
-    expect(of(events, 'proposed').filter(({ node, at, tentative }) => node === 3 && at > closedAt && !tentative)).toEqual([])
+    expect(ofKind(events, 'proposed').filter(({ node, at, tentative }) => node === 3 && at > closedAt && !tentative)).toEqual([])
     expect(Math.min(...heights(simulation).slice(0, 3))).toBeGreaterThan(heights(simulation)[3]! + 15)
-    simulation.heal(cut)
+    simulation.heal(partition)
     until(150)
     expect(states(90).map(({ snapshot }) => snapshot.eligible)).toContain(true)
     expect(simulation.nodes[3]!.core.sync.latest).toMatchObject({ eligible: true })
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
-    expect(of(events, 'proposed').some(({ node, at }) => node === 3 && at > 100)).toBe(true)
+    expect(ofKind(events, 'proposed').some(({ node, at }) => node === 3 && at > 100)).toBe(true)
   })
 
   it('resumes after all nodes have been down and none is eligible', () => {

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { CLASS_CHANNEL, TEACHER_HERE } from '../bridge/classroom'
+import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../bridge/classroom'
 import { toHex } from '../core/bytes'
-import { classBytes } from '../core/classWords'
+import { classMessageHash } from '../core/classWords'
 import { signerAt } from '../core/testing/network'
-import { inClass } from './classroom'
+import { handleClassRequest } from './classroom'
 import { hostClass } from './classOfTabs'
 
 const NETWORK = 'a'.repeat(64)
@@ -22,10 +22,10 @@ function ask(call) {
   channel.postMessage({ say: 'ask', id, call })
   return answer
 }
-const say = words => ask({ ask: 'words', text: JSON.stringify(words) })
+const post = message => ask({ ask: 'words', text: JSON.stringify(message) })
 
 /** Creates a fake tab for the room's founder or for a student. */
-function tab(signer) {
+function fakeTab(signer) {
   const cuts = []
   const agents = [founder, ada].map((each, i) => ({ publicKey: toHex(each.publicKey), name: ['Founder', 'Ada'][i], validator: true, status: 'active' }))
   const status = {
@@ -45,27 +45,27 @@ describe('a class in a room without a server', () => {
   afterEach(() => channels.splice(0).forEach(channel => channel.close()))
 
   it('is hosted by the founder\'s tab, whose commands the other tabs accept', async () => {
-    const { cuts, node } = tab(founder)
+    const { cuts, node } = fakeTab(founder)
     await hostClass(node, founder)
     await hostClass(node, founder)
     expect(await ask({ ask: 'board', since: 0, wall: false })).toMatchObject({ status: 200, body: { board: null } })
     expect(await ask({ ask: 'board', since: 0, wall: true })).toMatchObject({ body: { board: { address: '', pupils: [] } } })
 
     const text = JSON.stringify({ at: Date.now(), name: 'Ada' })
-    const { body } = await say({ text, publicKey: toHex(ada.publicKey), signature: toHex(ada.sign(classBytes(NETWORK, text))) })
+    const { body } = await post({ text, publicKey: toHex(ada.publicKey), signature: toHex(ada.sign(classMessageHash(NETWORK, text))) })
     expect(body).toMatchObject({ token: expect.stringMatching(/^[0-9a-f]{32}$/), board: { pupils: [{ name: 'Ada', state: 'here' }] } })
 
-    expect(await say({ teacher: 'there', do: { kind: 'normal' } })).toMatchObject({ status: 403, body: { code: 'not-teacher' } })
-    const paused = await say({ teacher: TEACHER_HERE, do: { kind: 'begin', name: 'pause' } })
+    expect(await post({ teacher: 'there', do: { kind: 'normal' } })).toMatchObject({ status: 403, body: { code: 'not-teacher' } })
+    const paused = await post({ teacher: LOCAL_TEACHER_SECRET, do: { kind: 'begin', name: 'pause' } })
     expect(cuts, 'the founder pauses too').toEqual([['x']])
-    const student = tab(ada)
-    const { wish } = paused.body
-    expect(await inClass(student.node, { follow: wish, servers: ['somebody'] })).toMatchObject({ code: 'bad-signature' })
-    expect(await inClass(student.node, { follow: wish, servers: null })).toMatchObject({ ok: true })
+    const student = fakeTab(ada)
+    const { wish: command } = paused.body
+    expect(await handleClassRequest(student.node, { follow: command, servers: ['somebody'] })).toMatchObject({ code: 'bad-signature' })
+    expect(await handleClassRequest(student.node, { follow: command, servers: null })).toMatchObject({ ok: true })
     expect(student.cuts).toEqual([['x']])
-    await inClass(student.node, { follow: null, servers: null })
+    await handleClassRequest(student.node, { follow: null, servers: null })
 
-    await say({ teacher: TEACHER_HERE, do: { kind: 'normal' } })
+    await post({ teacher: LOCAL_TEACHER_SECRET, do: { kind: 'normal' } })
     expect(cuts.at(-1)).toEqual([])
     expect(await ask({ ask: 'words', text: 'x'.repeat(20_000) }), 'an oversized request is rejected').toMatchObject({ status: 413 })
   })

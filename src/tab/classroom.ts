@@ -4,42 +4,42 @@
  * interface, so the node still decides what it votes for and stores. Every command expires by
  * itself, even if its sender disappears.
  */
-import type { ClassAnswer, ClassAsk, Result } from '../bridge/api'
-import type { PortWish, SignedWords } from '../bridge/classroom'
+import type { ClassroomResponse, ClassroomRequest, Result } from '../bridge/api'
+import type { NetworkCommand, SignedPayload } from '../bridge/classroom'
 import { fromHex, toHex } from '../core/bytes'
-import { classBytes } from '../core/classWords'
+import { classMessageHash } from '../core/classWords'
 import { createSigner, KEY_BYTES, verifyZip215 } from '../core/crypto/ed25519'
 import { blockHash, proposalBytes } from '../core/signing'
 import { decodeMessage, encodeMessage } from '../core/wire'
-import { reportOf } from '../node/classroom/report'
-import { ownerCuts } from '../node/live/resting'
-import { standStill } from '../node/live/standStill'
+import { studentReportOf } from '../node/classroom/report'
+import { peersCutByOwner } from '../node/live/resting'
+import { suspendTimers } from '../node/live/standStill'
 import { peerIdOfPublicKey, publicKeyOfPeerId } from '../node/peerIds'
 import type { PeerId } from '../node/ports'
 import { systemClock } from '../platform/systemClock'
 import { hostClass } from './classOfTabs'
-import type { Keyed, OpenedNode } from './openNode'
+import type { KeyedStore, OpenedNode } from './openNode'
 
 /** How often an active command is reapplied, because links open and close while it is in force. */
-const LOOK_MS = 500
+const REAPPLY_INTERVAL_MS = 500
 /**
  * The page polls every second and receives the active command each time. If nothing arrives for
  * this long, the class host is presumed gone and the command ends.
  */
-const GONE_MS = 20_000
+const HOST_TIMEOUT_MS = 20_000
 
 const OK: Result<null> = { ok: true, value: null }
-const REFUSED: Result<null> = { ok: false, code: 'bad-signature', message: 'This command was not signed by the host of this class.' }
+const UNAUTHORISED: Result<null> = { ok: false, code: 'bad-signature', message: 'This command was not signed by the host of this class.' }
 
 /**
  * Applies the current class command to the node's network. Each command replaces the previous one.
  */
-class Port {
-  #wish: PortWish | null = null
-  #until = 0
-  #heardAt = 0
+class NetworkFaultInjector {
+  #command: NetworkCommand | null = null
+  #expiresAt = 0
+  #lastReceivedAt = 0
   #timer: ReturnType<typeof setInterval> | null = null
-  #goOn: (() => void) | null = null
+  #resume: (() => void) | null = null
   readonly #publish: OpenedNode['network']['publish']
   readonly #ownKey: string
 
@@ -48,45 +48,45 @@ class Port {
     this.#ownKey = node.runtime.status().publicKey
   }
 
-  follow(wish: PortWish | null): void {
+  follow(command: NetworkCommand | null): void {
     const now = Date.now()
-    this.#heardAt = now
-    this.#until = wish === null ? 0 : now + wish.forMs
-    if (wish !== null && this.#wish?.serial === wish.serial) return
-    this.#wish = wish
-    if (this.#timer === null && wish !== null) this.#timer = setInterval(() => this.#look(), LOOK_MS)
-    this.#look()
+    this.#lastReceivedAt = now
+    this.#expiresAt = command === null ? 0 : now + command.forMs
+    if (command !== null && this.#command?.serial === command.serial) return
+    this.#command = command
+    if (this.#timer === null && command !== null) this.#timer = setInterval(() => this.#apply(), REAPPLY_INTERVAL_MS)
+    this.#apply()
   }
 
-  #look(): void {
+  #apply(): void {
     const now = Date.now()
-    const wish = now < this.#until && now < this.#heardAt + GONE_MS ? this.#wish : null
+    const command = now < this.#expiresAt && now < this.#lastReceivedAt + HOST_TIMEOUT_MS ? this.#command : null
     const { network } = this.node
-    if (wish === null) {
+    if (command === null) {
       if (this.#timer !== null) clearInterval(this.#timer)
-      this.#timer = this.#wish = null
+      this.#timer = this.#command = null
       network.publish = this.#publish
-      network.cut(ownerCuts(this.node))
+      network.cut(peersCutByOwner(this.node))
     } else {
-      network.cut(this.#unheard(wish))
-      const [isSlow, isLiar] = [wish.slow.includes(this.#ownKey), wish.liars.includes(this.#ownKey)]
-      network.publish = isSlow ? this.#late(wish.slowMs) : isLiar ? this.#twice : this.#publish
+      network.cut(this.#peersToCut(command))
+      const [isSlow, isByzantine] = [command.slow.includes(this.#ownKey), command.liars.includes(this.#ownKey)]
+      network.publish = isSlow ? this.#delayedPublish(command.slowMs) : isByzantine ? this.#equivocatingPublish : this.#publish
     }
-    if ((wish?.pause === true) === (this.#goOn !== null)) return
-    this.#goOn?.()
-    this.#goOn = wish?.pause === true ? standStill(systemClock) : null
+    if ((command?.pause === true) === (this.#resume !== null)) return
+    this.#resume?.()
+    this.#resume = command?.pause === true ? suspendTimers(systemClock) : null
   }
 
-  #unheard({ groups, out, pause }: PortWish): PeerId[] {
+  #peersToCut({ groups, out, pause }: NetworkCommand): PeerId[] {
     const linked = [...new Set(this.node.network.links().map(({ peerId }) => peerId))]
     if (pause || out.includes(this.#ownKey)) return linked
-    const own = groups.find(group => group.includes(this.#ownKey))
+    const ownGroup = groups.find(group => group.includes(this.#ownKey))
     const keyOf = (peer: PeerId): string => toHex(publicKeyOfPeerId(peer) ?? new Uint8Array(0))
-    return linked.filter(peer => out.includes(keyOf(peer)) || (own !== undefined && !own.includes(keyOf(peer))))
+    return linked.filter(peer => out.includes(keyOf(peer)) || (ownGroup !== undefined && !ownGroup.includes(keyOf(peer))))
   }
 
   /** Returns a `publish` function that delays every message by `ms`. */
-  #late(ms: number): OpenedNode['network']['publish'] {
+  #delayedPublish(ms: number): OpenedNode['network']['publish'] {
     return async (topic, bytes) => {
       await new Promise(resolve => setTimeout(resolve, ms))
       return this.#publish.call(this.node.network, topic, bytes)
@@ -97,10 +97,10 @@ class Port {
    * A `publish` function that equivocates: for each of the node's own proposals it also publishes a
    * conflicting block at the same height.
    */
-  readonly #twice: OpenedNode['network']['publish'] = async (topic, bytes) => {
+  readonly #equivocatingPublish: OpenedNode['network']['publish'] = async (topic, bytes) => {
     const { network } = this.node
-    const twin = topic === 'announce' ? await twinOf(this.node, bytes) : null
-    if (twin !== null) void this.#publish.call(network, topic, twin)
+    const conflicting = topic === 'announce' ? await conflictingProposal(this.node, bytes) : null
+    if (conflicting !== null) void this.#publish.call(network, topic, conflicting)
     return this.#publish.call(network, topic, bytes)
   }
 }
@@ -109,7 +109,7 @@ class Port {
  * Returns a signed copy of the announced block with a different state root, or null if this node is
  * not its proposer.
  */
-async function twinOf(node: OpenedNode, bytes: Uint8Array): Promise<Uint8Array | null> {
+async function conflictingProposal(node: OpenedNode, bytes: Uint8Array): Promise<Uint8Array | null> {
   const { publicKey } = node.runtime.status()
   const message = decodeMessage(bytes, ['announce'])
   if (!message.ok || toHex(message.value.value.header.proposer) !== publicKey) return null
@@ -120,7 +120,7 @@ async function twinOf(node: OpenedNode, bytes: Uint8Array): Promise<Uint8Array |
   return encodeMessage('announce', { ...value, header, signature })
 }
 
-const signerOf = async ({ store }: Pick<Keyed, 'store'>) =>
+const signerOf = async ({ store }: Pick<KeyedStore, 'store'>) =>
   createSigner(
     (
       await store.identity(() => {
@@ -130,33 +130,33 @@ const signerOf = async ({ store }: Pick<Keyed, 'store'>) =>
   )
 
 /** Signs a message from this node to the class. */
-export async function inWords({ store, networkId }: Keyed, text: string): Promise<Result<SignedWords>> {
+export async function signForClass({ store, networkId }: KeyedStore, text: string): Promise<Result<SignedPayload>> {
   const signer = await signerOf({ store })
-  return { ok: true, value: { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classBytes(networkId, text))) } }
+  return { ok: true, value: { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) } }
 }
 
-const ports = new WeakMap<OpenedNode, Port>()
+const injectors = new WeakMap<OpenedNode, NetworkFaultInjector>()
 
-export async function inClass(node: OpenedNode, ask: Exclude<ClassAsk, { say: string }>): Promise<Result<ClassAnswer>> {
+export async function handleClassRequest(node: OpenedNode, request: Exclude<ClassroomRequest, { say: string }>): Promise<Result<ClassroomResponse>> {
   const { networkId } = node.runtime
-  if ('host' in ask) {
+  if ('host' in request) {
     await hostClass(node, await signerOf(node))
     return OK
   }
-  if ('tell' in ask) return { ok: true, value: reportOf(node.runtime.status(), node.runtime.slices().chain) }
-  let port = ports.get(node)
-  if (port === undefined) ports.set(node, (port = new Port(node)))
-  if (ask.follow === null) {
-    port.follow(null)
+  if ('tell' in request) return { ok: true, value: studentReportOf(node.runtime.status(), node.runtime.slices().chain) }
+  let injector = injectors.get(node)
+  if (injector === undefined) injectors.set(node, (injector = new NetworkFaultInjector(node)))
+  if (request.follow === null) {
+    injector.follow(null)
     return OK
   }
-  const { publicKey, signature, text } = ask.follow
+  const { publicKey, signature, text } = request.follow
   const [key, signed] = [fromHex(publicKey), fromHex(signature)]
-  if (key?.length !== KEY_BYTES || signed === null) return REFUSED
-  const mayDirect = ask.servers?.includes(peerIdOfPublicKey(key)) ?? node.runtime.status().room.authority?.publicKey === publicKey
-  if (!mayDirect) return REFUSED
-  if (!verifyZip215({ publicKey: key, message: classBytes(networkId, text), signature: signed })) return REFUSED
-  const wish = JSON.parse(text) as PortWish
-  if (wish.networkId === networkId) port.follow(wish)
+  if (key?.length !== KEY_BYTES || signed === null) return UNAUTHORISED
+  const isAuthorised = request.servers?.includes(peerIdOfPublicKey(key)) ?? node.runtime.status().room.authority?.publicKey === publicKey
+  if (!isAuthorised) return UNAUTHORISED
+  if (!verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed })) return UNAUTHORISED
+  const command = JSON.parse(text) as NetworkCommand
+  if (command.networkId === networkId) injector.follow(command)
   return OK
 }

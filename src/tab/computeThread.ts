@@ -7,7 +7,7 @@ import type { ComputeThread } from '../core/crypto/computeThread'
  * @param waitForStart whether requests wait until the thread has started; see `createComputeThread`
  * @returns null if the device has only one core or nested workers are not supported
  */
-export function tabComputeThread(waits: boolean): ComputeThread | null {
+export function createTabComputeThread(waitForStart: boolean): ComputeThread | null {
   if (typeof globalThis.Worker === 'undefined' || navigator.hardwareConcurrency < 2) return null
   return createComputeThread(events => {
     const worker = new Worker(new URL('../../workers/compute.worker.ts', import.meta.url), { type: 'module', name: 'compute' })
@@ -15,5 +15,5 @@ export function tabComputeThread(waits: boolean): ComputeThread | null {
     worker.onerror = () => events.failed()
     worker.onmessageerror = () => events.failed()
     return { post: bytes => worker.postMessage(bytes, [bytes.buffer]), end: () => worker.terminate() }
-  }, waits)
+  }, waitForStart)
 }

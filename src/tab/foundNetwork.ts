@@ -3,7 +3,7 @@
  * one.
  */
 import type { StartOptions } from '../bridge/api'
-import type { Missing } from '../bridge/views'
+import type { Limitation } from '../bridge/views'
 import { toHex } from '../core/bytes'
 import { encode } from '../core/codec'
 import { publicKeyOf } from '../core/crypto/ed25519'
@@ -12,11 +12,11 @@ import { Genesis } from '../core/schema'
 import { networkIdOf } from '../core/signing'
 import type { Identity } from '../node/ports'
 import { isDenied } from '../platform/browser/idbErrors'
-import { forgetOriginGenesis, originGenesis, waitingFounder } from '../platform/browser/originDb'
-import { freshIdentity } from './identity'
+import { forgetOriginGenesis, originGenesis, pendingFounder } from '../platform/browser/originDb'
+import { createIdentity } from './identity'
 import { StartFailure } from './startFailure'
 
-export interface Chosen {
+export interface ChosenNetwork {
   networkId: string
   /** Null if this browser does not have the genesis yet. */
   genesis: Uint8Array | null
@@ -31,8 +31,8 @@ export interface Chosen {
  * Returns the network shared by this origin's tabs, creating it if necessary. If tabs race, a
  * single IndexedDB transaction decides whose genesis is used.
  */
-export async function foundNetwork(options: StartOptions, missing: Missing[], again = false): Promise<Chosen> {
-  const founder = freshIdentity(options.name)
+export async function openOriginNetwork(options: StartOptions, limitations: Limitation[], isRetry = false): Promise<ChosenNetwork> {
+  const founder = createIdentity(options.name)
   const create = (): Uint8Array => {
     const founders = [{ publicKey: publicKeyOf(founder.secretKey), name: founder.name }]
     return encode(
@@ -52,7 +52,7 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
     ? null
     : await originGenesis(create, founder).catch((error: unknown) => (isDenied(error) ? null : Promise.reject(error as Error)))
   if (stored === null) {
-    missing.push({
+    limitations.push({
       what: 'Shared network',
       effect: 'This network is not stored, so other tabs of this browser start networks of their own.',
       remedy: 'Reload once the browser can store data for this site.'
@@ -61,16 +61,16 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
   const genesis = stored ?? create()
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
-    if (again) throw new StartFailure('bad-genesis', 'The network stored in this browser cannot be read. Clear this site’s data and reload.')
+    if (isRetry) throw new StartFailure('bad-genesis', 'The network stored in this browser cannot be read. Clear this site’s data and reload.')
     // The genesis comes from an older version whose rules are no longer supported. Its chain and
     // keys stay in storage.
-    missing.push({
+    limitations.push({
       what: 'Earlier network',
       effect: 'This browser’s previous network was created by a different version, so a new network was started.',
       remedy: 'Its keys are still stored. Open it with the version that created it.'
     })
     await forgetOriginGenesis()
-    return foundNetwork(options, missing, true)
+    return openOriginNetwork(options, limitations, true)
   }
-  return { networkId: toHex(networkIdOf(decoded.value)), genesis, founder: stored === null ? founder : await waitingFounder() }
+  return { networkId: toHex(networkIdOf(decoded.value)), genesis, founder: stored === null ? founder : await pendingFounder() }
 }

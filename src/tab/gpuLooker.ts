@@ -5,19 +5,19 @@
  */
 import { HASH_BYTES } from '../core/crypto/hash'
 import { leafOf, scoreOf } from '../core/pages/question'
-import { lookThrough } from '../core/pages/scan'
-import { fillConstants, PLACES } from '../core/pages/scoreCode'
-import type { Looker } from '../node/plots/plotFile'
-import { openCard } from './graphicsCard'
+import { scanLeaves } from '../core/pages/scan'
+import { fillConstants, SCORE_OFFSETS } from '../core/pages/scoreCode'
+import type { LeafScanner } from '../node/plots/plotFile'
+import { compileGpuProgram } from './graphicsCard'
 
 /** Threads per workgroup. Each thread scores one leaf. */
-const GROUP = 64
+const WORKGROUP_SIZE = 64
 /**
  * Size of the input shared by all leaves, in the layout of scoreCode.ts: the constants for both
  * SHA-256 blocks, the challenge and the initial hash state.
  */
-const COMMON_BYTES = PLACES.start + HASH_BYTES
-const [PADDING, CHALLENGE, START] = [PLACES.padding / 4, PLACES.challenge / 4, PLACES.start / 4]
+const SHARED_INPUT_BYTES = SCORE_OFFSETS.start + HASH_BYTES
+const [PADDING, CHALLENGE, START] = [SCORE_OFFSETS.padding / 4, SCORE_OFFSETS.challenge / 4, SCORE_OFFSETS.start / 4]
 
 /**
  * Computes the SHA-256 of challenge and leaf, like scoreCode.ts. The second block is constant, so
@@ -37,7 +37,7 @@ fn round(v: array<u32, 8>, word: u32) -> array<u32, 8> {
   return array<u32, 8>(one + two, v[0], v[1], v[2], v[3] + one, v[4], v[5], v[6]);
 }
 
-@compute @workgroup_size(${GROUP})
+@compute @workgroup_size(${WORKGROUP_SIZE})
 fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
   let number = thread.x;
   if (number >= arrayLength(&scores)) { return; }
@@ -64,23 +64,23 @@ fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
 }`
 
 /** @returns null if no GPU is available to WebGPU */
-export async function gpuLooker(): Promise<Looker | null> {
-  const run = await openCard(SHADER)
+export async function createGpuScanner(): Promise<LeafScanner | null> {
+  const run = await compileGpuProgram(SHADER)
   if (run === null) return null
-  const common = new ArrayBuffer(COMMON_BYTES)
-  fillConstants(common)
-  const wordsOf = async (challenge: Uint8Array, leaves: Uint8Array): Promise<Uint32Array> => {
+  const sharedInput = new ArrayBuffer(SHARED_INPUT_BYTES)
+  fillConstants(sharedInput)
+  const computeFirstWords = async (challenge: Uint8Array, leaves: Uint8Array): Promise<Uint32Array> => {
     const count = leaves.length / HASH_BYTES
-    const asked = new DataView(challenge.buffer, challenge.byteOffset)
-    new Uint32Array(common, PLACES.challenge, HASH_BYTES / 4).forEach((_, i, words) => (words[i] = asked.getUint32(4 * i)))
-    return new Uint32Array(await run([{ bytes: common }, { bytes: leaves as Uint8Array<ArrayBuffer> }, { size: 4 * count }], 2, Math.ceil(count / GROUP)))
+    const challengeView = new DataView(challenge.buffer, challenge.byteOffset)
+    new Uint32Array(sharedInput, SCORE_OFFSETS.challenge, HASH_BYTES / 4).forEach((_, i, words) => (words[i] = challengeView.getUint32(4 * i)))
+    return new Uint32Array(await run([{ bytes: sharedInput }, { bytes: leaves as Uint8Array<ArrayBuffer> }, { size: 4 * count }], 2, Math.ceil(count / WORKGROUP_SIZE)))
   }
   return async (challenge, leaves, below, difficulty) => {
-    const words = await wordsOf(challenge, leaves)
-    const looked = Math.floor(Math.random() * words.length)
-    const score = scoreOf(challenge, leafOf(leaves, looked))
-    if (new DataView(score.buffer, score.byteOffset).getUint32(0) !== words[looked]) throw new Error('The graphics card computed a different score from the processor.')
+    const words = await computeFirstWords(challenge, leaves)
+    const sampleIndex = Math.floor(Math.random() * words.length)
+    const score = scoreOf(challenge, leafOf(leaves, sampleIndex))
+    if (new DataView(score.buffer, score.byteOffset).getUint32(0) !== words[sampleIndex]) throw new Error('The graphics card computed a different score from the processor.')
     let at = 0
-    return lookThrough(challenge, leaves, below, difficulty, (_, run) => words.subarray(at, (at += run.length / HASH_BYTES)))
+    return scanLeaves(challenge, leaves, below, difficulty, (_, run) => words.subarray(at, (at += run.length / HASH_BYTES)))
   }
 }

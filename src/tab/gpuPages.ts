@@ -4,16 +4,16 @@
  * caller falls back to the CPU.
  */
 import { equalBytes } from '../core/bytes'
-import { leavesFrom } from '../core/pages/leaves'
+import { leafRange } from '../core/pages/leaves'
 import { PAGE_COST, plotPage } from '../core/pages/pages'
 import { PAGE_BYTES } from '../core/pages/romix'
-import { DOUBLE_ROUNDS, PAGE_WORDS, STEPS } from '../core/pages/romixCode'
+import { DOUBLE_ROUNDS, PAGE_WORDS, SALSA_STEPS } from '../core/pages/romixCode'
 import { PAGE_LEAVES } from '../core/space'
-import type { PageMaker } from '../node/plots/plotFile'
-import { openCard } from './graphicsCard'
+import type { PageGenerator } from '../node/plots/plotFile'
+import { compileGpuProgram } from './graphicsCard'
 
 /** Threads per workgroup. Each thread computes one page. */
-const GROUP = 64
+const WORKGROUP_SIZE = 64
 
 /**
  * The algorithm of romixCode.ts, with one page per thread. The tables of all pages are interleaved
@@ -33,7 +33,7 @@ fn mix(page: ptr<function, array<u32, ${PAGE_WORDS}>>) {
     for (var i = 0u; i < 16u; i++) { x[i] ^= (*page)[16u * chunk + i]; }
     let before = x;
     for (var round = 0u; round < ${DOUBLE_ROUNDS}u; round++) {
-      ${STEPS.map(([a, b, c, bits]) => `x[${a}] ^= rotateLeft(x[${b}] + x[${c}], ${bits}u);`).join('\n      ')}
+      ${SALSA_STEPS.map(([a, b, c, bits]) => `x[${a}] ^= rotateLeft(x[${b}] + x[${c}], ${bits}u);`).join('\n      ')}
     }
     let place = 16u * (chunk / 2u + 2u * (chunk % 2u));
     for (var i = 0u; i < 16u; i++) { x[i] += before[i]; mixed[place + i] = x[i]; }
@@ -41,7 +41,7 @@ fn mix(page: ptr<function, array<u32, ${PAGE_WORDS}>>) {
   *page = mixed;
 }
 
-@compute @workgroup_size(${GROUP})
+@compute @workgroup_size(${WORKGROUP_SIZE})
 fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
   let count = arrayLength(&pages) / ${PAGE_WORDS}u;
   let number = thread.x;
@@ -61,15 +61,15 @@ fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
 }`
 
 /** @returns null if no GPU is available to WebGPU */
-export async function gpuPages(): Promise<PageMaker | null> {
-  const run = await openCard(SHADER)
+export async function createGpuPageGenerator(): Promise<PageGenerator | null> {
+  const run = await compileGpuProgram(SHADER)
   if (run === null) return null
-  const stir = async (pages: Uint8Array<ArrayBuffer>): Promise<Uint8Array> =>
-    new Uint8Array(await run([{ bytes: pages }, { size: pages.length * PAGE_COST }], 0, Math.ceil(pages.length / PAGE_BYTES / GROUP)))
+  const mixPages = async (pages: Uint8Array<ArrayBuffer>): Promise<Uint8Array> =>
+    new Uint8Array(await run([{ bytes: pages }, { size: pages.length * PAGE_COST }], 0, Math.ceil(pages.length / PAGE_BYTES / WORKGROUP_SIZE)))
   return async (owner, seed, first, count) => {
-    const pages = await stir(leavesFrom(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES) as Uint8Array<ArrayBuffer>)
-    const looked = Math.floor(Math.random() * count)
-    if (!equalBytes(pages.subarray(looked * PAGE_BYTES, (looked + 1) * PAGE_BYTES), plotPage(owner, seed, first + looked)))
+    const pages = await mixPages(leafRange(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES) as Uint8Array<ArrayBuffer>)
+    const sampleIndex = Math.floor(Math.random() * count)
+    if (!equalBytes(pages.subarray(sampleIndex * PAGE_BYTES, (sampleIndex + 1) * PAGE_BYTES), plotPage(owner, seed, first + sampleIndex)))
       throw new Error('The graphics card computed a different plot page from the processor.')
     return pages
   }

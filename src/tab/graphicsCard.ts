@@ -2,29 +2,29 @@
  * A minimal WebGPU wrapper that runs a compute shader on a list of buffers and reads one of them
  * back.
  */
-type Memory = { bytes: ArrayBuffer | Uint8Array<ArrayBuffer> } | { size: number }
+type BufferSpec = { bytes: ArrayBuffer | Uint8Array<ArrayBuffer> } | { size: number }
 
 /**
  * Runs the shader once. `parts` are bound to bind group 0 in the order given.
  * @param outputIndex the index of the buffer to read back
  * @param workgroupCount the number of workgroups to dispatch; the shader defines their size
  */
-export type CardProgram = (parts: readonly Memory[], answer: number, groups: number) => Promise<ArrayBuffer>
+export type GpuProgram = (parts: readonly BufferSpec[], outputIndex: number, workgroupCount: number) => Promise<ArrayBuffer>
 
 /** @returns null if no GPU is available to WebGPU */
-export async function openCard(program: string): Promise<CardProgram | null> {
+export async function compileGpuProgram(shaderSource: string): Promise<GpuProgram | null> {
   const adapter = await (navigator as Partial<Pick<Navigator, 'gpu'>>).gpu?.requestAdapter().catch(() => null)
   const device = await adapter?.requestDevice().catch(() => null)
   if (device == null) return null
   const pipeline = await device.createComputePipelineAsync({
     layout: 'auto',
-    compute: { module: device.createShaderModule({ code: program }), entryPoint: 'main' }
+    compute: { module: device.createShaderModule({ code: shaderSource }), entryPoint: 'main' }
   })
-  return async (parts, answer, groups) => {
+  return async (parts, outputIndex, workgroupCount) => {
     const { STORAGE, COPY_DST, COPY_SRC, MAP_READ } = GPUBufferUsage
     const sizes = parts.map(part => ('size' in part ? part.size : part.bytes.byteLength))
     const buffers = sizes.map(size => device.createBuffer({ size, usage: STORAGE | COPY_DST | COPY_SRC }))
-    const back = device.createBuffer({ size: sizes[answer]!, usage: MAP_READ | COPY_DST })
+    const readback = device.createBuffer({ size: sizes[outputIndex]!, usage: MAP_READ | COPY_DST })
     try {
       for (const [i, part] of parts.entries()) if ('bytes' in part) device.queue.writeBuffer(buffers[i]!, 0, part.bytes)
       const commands = device.createCommandEncoder()
@@ -32,14 +32,14 @@ export async function openCard(program: string): Promise<CardProgram | null> {
       pass.setPipeline(pipeline)
       const entries = buffers.map((buffer, binding) => ({ binding, resource: { buffer } }))
       pass.setBindGroup(0, device.createBindGroup({ layout: pipeline.getBindGroupLayout(0), entries }))
-      pass.dispatchWorkgroups(groups)
+      pass.dispatchWorkgroups(workgroupCount)
       pass.end()
-      commands.copyBufferToBuffer(buffers[answer]!, 0, back, 0, sizes[answer])
+      commands.copyBufferToBuffer(buffers[outputIndex]!, 0, readback, 0, sizes[outputIndex])
       device.queue.submit([commands.finish()])
-      await back.mapAsync(GPUMapMode.READ)
-      return back.getMappedRange().slice(0)
+      await readback.mapAsync(GPUMapMode.READ)
+      return readback.getMappedRange().slice(0)
     } finally {
-      for (const buffer of [...buffers, back]) buffer.destroy()
+      for (const buffer of [...buffers, readback]) buffer.destroy()
     }
   }
 }

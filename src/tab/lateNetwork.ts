@@ -12,7 +12,7 @@ import { networkIdOf } from '../core/signing'
 import { RULES_VERSION } from '../core/state/version'
 import { RequestError } from '../node/ports'
 import type { Network, NetworkHandlers, PeerId, PeerLink } from '../node/ports'
-import { outdated } from './startFailure'
+import { outdatedFailure } from './startFailure'
 
 /**
  * Timeout for a genesis request. A peer that has the genesis replies immediately, so a slow peer
@@ -20,18 +20,18 @@ import { outdated } from './startFailure'
  */
 const GENESIS_TIMEOUT_MS = 4000
 
-const idle: NetworkHandlers = {
+const idleHandlers: NetworkHandlers = {
   onGossip: async () => 'ignore',
   onRequest: async () => Promise.reject(new RequestError('refused', 'this node is still starting')),
   onLinks: () => undefined
 }
 
-export class LateNetwork implements Network {
-  #handlers: NetworkHandlers = idle
+export class DeferredNetwork implements Network {
+  #handlers: NetworkHandlers = idleHandlers
   #started: Promise<void> | null = null
-  #waiting: (() => void)[] = []
+  #linkWaiters: (() => void)[] = []
   /** The only peer whose messages are accepted, or null to accept all peers. */
-  #only: PeerId | null = null
+  #onlyPeer: PeerId | null = null
 
   constructor(readonly inner: Network) {}
 
@@ -42,10 +42,10 @@ export class LateNetwork implements Network {
   /** Starts the underlying network without a node attached. */
   open(): Promise<void> {
     this.#started ??= this.inner.start({
-      onGossip: async (from, topic, bytes) => (this.#hears(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore'),
-      onRequest: (from, bytes) => (this.#hears(from) ? this.#handlers : idle).onRequest(from, bytes),
+      onGossip: async (from, topic, bytes) => (this.#isAllowed(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore'),
+      onRequest: (from, bytes) => (this.#isAllowed(from) ? this.#handlers : idleHandlers).onRequest(from, bytes),
       onLinks: () => {
-        for (const wake of this.#waiting.splice(0)) wake()
+        for (const wake of this.#linkWaiters.splice(0)) wake()
         this.#handlers.onLinks(this.links())
       }
     })
@@ -53,12 +53,12 @@ export class LateNetwork implements Network {
   }
 
   /** Hides all peers except `peer` from the node. Pass null to lift the restriction. */
-  hearOnly(peer: PeerId | null): void {
-    this.#only = peer
+  restrictTo(peer: PeerId | null): void {
+    this.#onlyPeer = peer
     this.#handlers.onLinks(this.links())
   }
 
-  readonly #hears = (peer: PeerId): boolean => this.#only === null || peer === this.#only
+  readonly #isAllowed = (peer: PeerId): boolean => this.#onlyPeer === null || peer === this.#onlyPeer
 
   async start(handlers: NetworkHandlers): Promise<void> {
     this.#handlers = handlers
@@ -76,27 +76,27 @@ export class LateNetwork implements Network {
     for (;;) {
       for (const { peerId } of this.inner.links()) {
         if (asked.has(peerId)) continue
-        const genesis = await this.#ask(peerId, networkId)
+        const genesis = await this.#requestGenesis(peerId, networkId)
         if (genesis !== null) return genesis
         asked.add(peerId)
       }
-      await new Promise<void>(resolve => this.#waiting.push(resolve))
+      await new Promise<void>(resolve => this.#linkWaiters.push(resolve))
     }
   }
 
-  async #ask(peer: PeerId, networkId: Uint8Array): Promise<Uint8Array | null> {
+  async #requestGenesis(peer: PeerId, networkId: Uint8Array): Promise<Uint8Array | null> {
     const bytes = await this.inner.request(peer, encodeMessage('genesisRequest', { networkId }), GENESIS_TIMEOUT_MS).catch(() => null)
     const reply = bytes === null ? null : decodeMessage(bytes, ['genesisReply'])
     const genesis = reply?.ok ? reply.value.value.genesis[0] : undefined
     if (genesis === undefined || !equalBytes(networkIdOf(genesis), networkId)) return null
-    if (genesis.schemaVersion > RULES_VERSION) throw outdated()
+    if (genesis.schemaVersion > RULES_VERSION) throw outdatedFailure()
     if (!checkGenesis(genesis).ok) return null
     return encode(Genesis, genesis)
   }
 
   publish: Network['publish'] = (topic, bytes) => this.inner.publish(topic, bytes)
   request: Network['request'] = (peer, bytes, timeoutMs) => this.inner.request(peer, bytes, timeoutMs)
-  links = (): PeerLink[] => this.inner.links().filter(({ peerId }) => this.#hears(peerId))
+  links = (): PeerLink[] => this.inner.links().filter(({ peerId }) => this.#isAllowed(peerId))
   info: Network['info'] = () => this.inner.info()
   cut: Network['cut'] = peers => this.inner.cut(peers)
   penalise: Network['penalise'] = (peer, reason) => this.inner.penalise(peer, reason)

@@ -5,19 +5,19 @@
  */
 import type { NodeSlices } from '../bridge/views'
 import type { PeerId } from '../node/ports'
-import type { LateNetwork } from './lateNetwork'
+import type { DeferredNetwork } from './lateNetwork'
 
 /** How often to check whether the node has caught up. */
-const LOOK_MS = 500
+const POLL_INTERVAL_MS = 500
 /**
  * The node counts as caught up within this many final blocks of the authority, since any peer can
  * be slightly ahead.
  */
-const CLOSE = 2
+const MAX_LAG_BLOCKS = 2
 /** If the authority is unreachable for this long, the node falls back to the other peers. */
-const PATIENCE_MS = 30_000
+const AUTHORITY_TIMEOUT_MS = 30_000
 
-interface Learner {
+interface SyncingNode {
   status(): { finalHeight: number }
   slices(): Pick<NodeSlices, 'peers'>
 }
@@ -27,19 +27,19 @@ interface Learner {
  * timed out.
  * @returns a function that stops the polling without lifting the restriction
  */
-export function learnFrom(teacher: PeerId, network: LateNetwork, node: Learner): () => void {
+export function catchUpFromAuthority(authority: PeerId, network: DeferredNetwork, node: SyncingNode): () => void {
   let seenAt = Date.now()
-  const end = (): void => {
+  const liftRestriction = (): void => {
     clearInterval(timer)
-    network.hearOnly(null)
+    network.restrictTo(null)
   }
-  const look = (): void => {
-    const told = node.slices().peers.find(({ peerId }) => peerId === teacher)
-    if (told !== undefined) seenAt = Date.now()
+  const poll = (): void => {
+    const peer = node.slices().peers.find(({ peerId }) => peerId === authority)
+    if (peer !== undefined) seenAt = Date.now()
     const { finalHeight } = node.status()
-    const hasCaughtUp = told?.finalHeight != null && finalHeight > 0 && finalHeight >= told.finalHeight - CLOSE
-    if (hasCaughtUp || Date.now() > seenAt + PATIENCE_MS) end()
+    const hasCaughtUp = peer?.finalHeight != null && finalHeight > 0 && finalHeight >= peer.finalHeight - MAX_LAG_BLOCKS
+    if (hasCaughtUp || Date.now() > seenAt + AUTHORITY_TIMEOUT_MS) liftRestriction()
   }
-  const timer = setInterval(look, LOOK_MS)
+  const timer = setInterval(poll, POLL_INTERVAL_MS)
   return () => clearInterval(timer)
 }

@@ -3,13 +3,13 @@
  * the user's local network only if the user accepts the browser's prompt. A user who misses the
  * prompt sees an empty room.
  */
-import type { Missing } from '../bridge/views'
+import type { Limitation } from '../bridge/views'
 
 /**
  * The permission's name in Chrome 142, and its name since Chrome split the permission in two. Other
  * browsers support neither.
  */
-const PERMISSIONS = ['local-network-access', 'local-network']
+const PERMISSION_NAMES = ['local-network-access', 'local-network']
 const LOCAL_NAME = /^(?:localhost|[^.]+|.+\.(?:localhost|local|lan|home\.arpa))$/i
 const LOCAL_IP4 = /^(?:127|10|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\./
 const LOCAL_IP6 = /^(?:::1$|f[cd]|fe[89ab])/i
@@ -24,7 +24,7 @@ function isLocal(host: string): boolean {
  * @param origin the page's origin
  * @param relays multiaddrs such as `/ip4/192.168.0.7/tcp/8080/ws`
  */
-export function leadsHome(origin: string, relays: readonly string[]): boolean {
+export function needsLocalNetworkAccess(origin: string, relays: readonly string[]): boolean {
   return relays.some(relay => isLocal(relay.split('/')[2] ?? '')) && !isLocal(new URL(origin).hostname.replaceAll(/[[\]]/g, ''))
 }
 
@@ -32,21 +32,21 @@ export function leadsHome(origin: string, relays: readonly string[]): boolean {
  * @returns advice for the user, or null if the permission is granted, not needed or unknown to this
  *   browser
  */
-export async function missingPermission(
+export async function checkLocalNetworkPermission(
   origin: string,
   relays: readonly string[],
   permissions: Pick<Permissions, 'query'> | undefined
-): Promise<Missing | null> {
-  if (permissions === undefined || !leadsHome(origin, relays)) return null
-  const answers = await Promise.all(
-    PERMISSIONS.map(name =>
+): Promise<Limitation | null> {
+  if (permissions === undefined || !needsLocalNetworkAccess(origin, relays)) return null
+  const states = await Promise.all(
+    PERMISSION_NAMES.map(name =>
       permissions.query({ name: name as PermissionName }).then(
         ({ state }) => state,
         () => null
       )
     )
   )
-  const known = answers.filter(state => state !== null)
+  const known = states.filter(state => state !== null)
   if (known.length === 0 || known.includes('granted')) return null
   return {
     what: 'Local network',

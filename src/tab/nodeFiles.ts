@@ -6,26 +6,26 @@ import type { ImportedNode, Result } from '../bridge/api'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '../core/crypto/seal'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createAsyncVerifier } from '../core/crypto/verifier'
-import { readKeyFile, silenceOf, writeKeyFile } from '../node/disk/keyFile'
+import { readKeyFile, importWatermark, writeKeyFile } from '../node/disk/keyFile'
 import { agentIdText } from '../node/disk/markName'
-import { exportNode, keepNode, readNodeFile } from '../node/disk/nodeFile'
+import { exportNode, storeNodeContents, readNodeFile } from '../node/disk/nodeFile'
 import type { NodeContents } from '../node/disk/nodeFile'
 import { storedIdentity } from '../node/disk/storedIdentity'
 import type { Identity, NodeStore } from '../node/ports'
 import { rememberNetwork } from '../platform/browser/originDb'
-import { createWebCryptoFast } from '../platform/crypto/webCryptoFast'
-import { sealed } from './keyProtection'
-import { freshIdentity } from './identity'
+import { createWebCryptoFastVerifier } from '../platform/crypto/webCryptoFast'
+import { sealIdentity } from './keyProtection'
+import { createIdentity } from './identity'
 import { openSlotStore } from './openStore'
 
 /** How long an export waits for the block in progress to become final. */
-const SETTLED_WITHIN_MS = 10_000
+const SETTLE_TIMEOUT_MS = 10_000
 /** How often an export is retried, often enough to hit the gap between two blocks. */
-const LOOK_MS = 100
+const RETRY_INTERVAL_MS = 100
 
 /** Returns the text of a key file, which holds the key but no chain. */
-export async function keyFileOf(store: NodeStore, networkId: string): Promise<string> {
-  return writeKeyFile(await storedIdentity(store), networkId, await store.promised())
+export async function exportKeyFile(store: NodeStore, networkId: string): Promise<string> {
+  return writeKeyFile(await storedIdentity(store), networkId, await store.signingWatermark())
 }
 
 /**
@@ -45,8 +45,8 @@ export async function replaceKey(
   const file = readKeyFile(text)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
   const { identity } = file.value
-  const replaced = await keyFileOf(store, networkId)
-  await store.replaceIdentity(identity, silenceOf(file.value, networkId, headHeight), passphrase === null ? null : sealed(identity, passphrase))
+  const replaced = await exportKeyFile(store, networkId)
+  await store.replaceIdentity(identity, importWatermark(file.value, networkId, headHeight), passphrase === null ? null : sealIdentity(identity, passphrase))
   return { ok: true, value: { agentId: agentIdText(identity), replaced } }
 }
 
@@ -55,33 +55,33 @@ export async function replaceKey(
  * @param isFinalising whether the node is finalising blocks. If the room has stalled, waiting is
  *   pointless.
  */
-export async function exportFrom(store: NodeStore, withKey: boolean, passphrase: string | null, goesOn: () => boolean): Promise<Result<Uint8Array>> {
-  const weak = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
-  if (weak !== null) return { ok: false, code: weak.code, message: weak.detail }
+export async function exportStore(store: NodeStore, withKey: boolean, passphrase: string | null, isFinalising: () => boolean): Promise<Result<Uint8Array>> {
+  const passphraseError = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
+  if (passphraseError !== null) return { ok: false, code: passphraseError.code, message: passphraseError.detail }
   const random = crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
   const choice = !withKey ? ({ kind: 'none' } as const) : passphrase === null ? ({ kind: 'plain' } as const) : ({ kind: 'sealed', passphrase, random } as const)
-  const until = Date.now() + SETTLED_WITHIN_MS
+  const deadline = Date.now() + SETTLE_TIMEOUT_MS
   for (;;) {
-    const file = await exportNode(store, choice, goesOn() && Date.now() < until)
+    const file = await exportNode(store, choice, isFinalising() && Date.now() < deadline)
     if (file.ok) return file
     if (file.code !== 'unsettled') return { ok: false, code: file.code, message: file.detail }
-    await new Promise(resolve => setTimeout(resolve, LOOK_MS))
+    await new Promise(resolve => setTimeout(resolve, RETRY_INTERVAL_MS))
   }
 }
 
 /** Exports the node of a network that this browser joined earlier. */
-export async function exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
+export async function exportEarlierNetwork(networkId: string): Promise<Result<Uint8Array>> {
   const { store, slot } = await openSlotStore(networkId)
   try {
-    return await exportFrom(store, (await store.sealedKey()) === null, null, () => false)
+    return await exportStore(store, (await store.sealedKey()) === null, null, () => false)
   } finally {
     await store.close()
     await slot.release()
   }
 }
 
-export async function readFile(bytes: Uint8Array, passphrase: string | null): Promise<Result<NodeContents>> {
-  const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: await createWebCryptoFast(globalThis.crypto.subtle) })
+export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | null): Promise<Result<NodeContents>> {
+  const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: await createWebCryptoFastVerifier(globalThis.crypto.subtle) })
   const file = await readNodeFile(bytes, passphrase, verifier, Date.now())
   return file.ok ? file : { ok: false, code: file.code, message: file.detail }
 }
@@ -93,27 +93,27 @@ export async function readFile(bytes: Uint8Array, passphrase: string | null): Pr
  * @param fallbackIdentity the identity to use if neither the store nor the file has a key; null to
  *   generate one
  */
-export async function keepIn(store: NodeStore, contents: NodeContents, passphrase: string | null, fresh: Identity | null = null): Promise<ImportedNode> {
-  const protect = (key: Identity) => (passphrase === null ? null : sealed(key, passphrase))
-  const identity = await keepNode(store, contents, () => fresh ?? freshIdentity(null), protect)
+export async function importIntoStore(store: NodeStore, contents: NodeContents, passphrase: string | null, fallbackIdentity: Identity | null = null): Promise<ImportedNode> {
+  const protect = (key: Identity) => (passphrase === null ? null : sealIdentity(key, passphrase))
+  const identity = await storeNodeContents(store, contents, () => fallbackIdentity ?? createIdentity(null), protect)
   await rememberNetwork(contents.networkId, contents.genesis, Date.now()).catch(() => undefined)
   return { networkId: contents.networkId, finalHeight: contents.final.height, agentId: agentIdText(identity), replaced: null }
 }
 
 /** Returns the id of the agent whose key is in the store. */
-export const agentIn = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
+export const storedAgentId = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
 
 /**
  * Imports a node file into a free slot of its network. An agent already stored in that slot is kept
  * unless the file contains a key.
  */
-export async function keepInFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
+export async function importIntoFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
   const { store, slot } = await openSlotStore(contents.networkId)
   try {
     const locked = await store.sealedKey()
     if (locked !== null)
       return { ok: false, code: 'locked', message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.` }
-    return { ok: true, value: await keepIn(store, contents, null) }
+    return { ok: true, value: await importIntoStore(store, contents, null) }
   } finally {
     await store.close()
     await slot.release()

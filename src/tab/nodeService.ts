@@ -3,11 +3,11 @@
  * has started.
  */
 import type { AgentProgram } from '../agent/config/config'
-import { IMPORT_UNDONE } from '../bridge/api'
+import { IMPORT_ROLLED_BACK } from '../bridge/api'
 import { fromHex } from '../core/bytes'
 import type {
-  ClassAnswer,
-  ClassAsk,
+  ClassroomResponse,
+  ClassroomRequest,
   Failure,
   ImportedNode,
   KeyProtection,
@@ -15,16 +15,16 @@ import type {
   NodeApi,
   Result,
   SharedCheckpoint,
-  Started,
+  StartResult,
   StartOptions,
   TransactionIntent
 } from '../bridge/api'
 import type { BlockAudit, BlockCheck } from '../bridge/audit'
-import { sendingChanged } from '../bridge/changedBlocks'
+import { encodeChainDeltas } from '../bridge/changedBlocks'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/memes'
-import type { RoomPast } from '../bridge/past'
+import type { ArrivalHistory } from '../bridge/past'
 import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
-import type { SpaceView, SpaceWish } from '../bridge/space'
+import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { BlockDetail, DryRunRow, EventView, MiningStatus, Status, Update } from '../bridge/views'
 import type { NodeContents } from '../node/disk/nodeFile'
 import type { NodeRuntime } from '../node/runtime'
@@ -34,35 +34,35 @@ import type { Gallery } from '../node/social/gallery'
 import type { OwnAgent } from '../node/turns/ownAgent'
 import { forgetOriginGenesis } from '../platform/browser/originDb'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
-import { inClass, inWords } from './classroom'
-import { changed } from './keyProtection'
-import { agentIn, exportEarlier, exportFrom, keepIn, keepInFreeSlot, keyFileOf, readFile, replaceKey } from './nodeFiles'
+import { handleClassRequest, signForClass } from './classroom'
+import { changeKeyProtection } from './keyProtection'
+import { storedAgentId, exportEarlierNetwork, exportStore, importIntoStore, importIntoFreeSlot, exportKeyFile, verifyNodeFile, replaceKey } from './nodeFiles'
 import { openNode } from './openNode'
-import type { Keyed, OpenedNode } from './openNode'
+import type { KeyedStore, OpenedNode } from './openNode'
 import { removePlots } from './openPlots'
-import { pastOf } from './past'
-import { failureOf, LockedKey, startFailureOf } from './startFailure'
+import { roomHistoryOf } from './past'
+import { failureOf, LockedKeyError, startFailureOf } from './startFailure'
 
 type Listener = (update: Update) => void | Promise<void>
 
 const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'This tab is not running a node yet. Press “Take part” first.' }
-const NOTHING_KEPT: Failure = {
+const MEMORY_ONLY: Failure = {
   ok: false,
   code: 'denied',
   message: 'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
 }
-const LIGHT: Failure = { ok: false, code: 'light', message: 'A light node does not propose blocks, so it cannot run an agent. Switch to a full node on the Node screen first.' }
+const LIGHT_NODE_NO_AGENT: Failure = { ok: false, code: 'light', message: 'A light node does not propose blocks, so it cannot run an agent. Switch to a full node on the Node screen first.' }
 
-const LIGHT_SPACE: Failure = {
+const LIGHT_NODE_NO_PLOTS: Failure = {
   ok: false,
   code: 'light',
   message: 'A light node does not propose blocks, so it cannot use plots. Switch to a full node on the Node screen first.'
 }
 
-const isInMemory = ({ place }: OpenedNode): boolean => place === null
+const isInMemory = ({ slotName }: OpenedNode): boolean => slotName === null
 
 /** Runs `work` and converts anything that it throws into a failure result. */
-async function settled<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
+async function catchAsFailure<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await work()
   } catch (error) {
@@ -72,11 +72,11 @@ async function settled<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
 
 export class NodeService implements NodeApi {
   #node: OpenedNode | null = null
-  #keyed: Keyed | undefined
+  #keyedStore: KeyedStore | undefined
   #starting = false
-  readonly #listeners = new Map<number, { listener: Listener; inner: number | null }>()
+  readonly #listeners = new Map<number, { listener: Listener; runtimeId: number | null }>()
   #nextId = 1
-  #steps = 0
+  #eventSeq = 0
   /**
    * The passphrase of the stored key, or null if the key is unencrypted. It is retained because an
    * imported key must be encrypted with it too.
@@ -88,34 +88,34 @@ export class NodeService implements NodeApi {
 
   // ------------------------------------------------------------------------------------- Lifecycle
 
-  async start(options: StartOptions): Promise<Started | LockedFailure> {
+  async start(options: StartOptions): Promise<StartResult | LockedFailure> {
     if (this.#node !== null) return { ok: true, value: this.#node.runtime.status() }
     if (this.#starting) return { ok: false, code: 'starting', message: 'The node is already starting.' }
     this.#starting = true
     if (options.page.debug) enableLibp2pLogging(options.page.debug)
     // Clear anything left over from a failed start.
-    this.#keyed = undefined
+    this.#keyedStore = undefined
     try {
-      const tell = (sentence: string, keyed = this.#keyed) => {
-        this.#keyed = keyed
-        this.#tell(sentence)
+      const onProgress = (message: string, keyedStore = this.#keyedStore) => {
+        this.#keyedStore = keyedStore
+        this.#emitEvent(message)
       }
-      this.#node = await openNode(options, await this.rtcPort, { tell, warn: sentence => this.#tell(sentence, 'warning'), onLost: () => this.#lost() })
+      this.#node = await openNode(options, await this.rtcPort, { onProgress, warn: message => this.#emitEvent(message, 'warning'), onLost: () => this.#onSlotLost() })
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
-      for (const entry of this.#listeners.values()) entry.inner = this.#node.runtime.subscribe(entry.listener)
+      for (const entry of this.#listeners.values()) entry.runtimeId = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
       // The first call starts the recording that "Look back" shows.
-      pastOf(this.#node, 0)
-      return { ok: true, value: this.#node.runtime.status(), place: this.#node.place }
+      roomHistoryOf(this.#node, 0)
+      return { ok: true, value: this.#node.runtime.status(), place: this.#node.slotName }
     } catch (error) {
-      return error instanceof LockedKey ? { ...failureOf(error), agent: error.agent } : startFailureOf(error)
+      return error instanceof LockedKeyError ? { ...failureOf(error), agent: error.agent } : startFailureOf(error)
     } finally {
       this.#starting = false
     }
   }
 
-  #tell(text: string, kind: EventView['kind'] = 'sync'): void {
-    const event: EventView = { seq: --this.#steps, at: Date.now(), kind, text, height: null, hash: null, agents: [] }
+  #emitEvent(text: string, kind: EventView['kind'] = 'sync'): void {
+    const event: EventView = { seq: --this.#eventSeq, at: Date.now(), kind, text, height: null, hash: null, agents: [] }
     for (const { listener } of this.#listeners.values()) void listener({ version: 0, slices: {}, events: [event], pulses: [], droppedPulses: 0 })
   }
 
@@ -123,7 +123,7 @@ export class NodeService implements NodeApi {
    * Stops the node and raises an uncaught error. The page treats it like any worker failure,
    * showing the reason and a button to retry.
    */
-  #lost(): void {
+  #onSlotLost(): void {
     void this.stop()
     reportError(new Error('This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'))
   }
@@ -131,9 +131,9 @@ export class NodeService implements NodeApi {
   async stop(): Promise<void> {
     const node = this.#node
     this.#node = null
-    this.#keyed = undefined
+    this.#keyedStore = undefined
     this.#passphrase = null
-    for (const entry of this.#listeners.values()) entry.inner = null
+    for (const entry of this.#listeners.values()) entry.runtimeId = null
     await node?.runtime.stop()
     await node?.release()
   }
@@ -150,70 +150,70 @@ export class NodeService implements NodeApi {
    * Runs `operation` on the node. Returns NOT_STARTED if there is no node, and converts exceptions
    * such as store errors into failure results.
    */
-  async #ask<T>(question: (node: OpenedNode) => Promise<Result<T>>): Promise<Result<T>> {
+  async #withNode<T>(operation: (node: OpenedNode) => Promise<Result<T>>): Promise<Result<T>> {
     const node = this.#node
-    return node === null ? NOT_STARTED : settled(() => question(node))
+    return node === null ? NOT_STARTED : catchAsFailure(() => operation(node))
   }
 
-  get #running(): OpenedNode['runtime'] {
+  get #runtime(): OpenedNode['runtime'] {
     if (this.#node === null) throw new Error(NOT_STARTED.message)
     return this.#node.runtime
   }
 
   async status(): Promise<Status> {
-    return this.#running.status()
+    return this.#runtime.status()
   }
 
   async mining(): Promise<MiningStatus> {
-    return this.#running.mining()
+    return this.#runtime.mining()
   }
 
   block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
-    return this.#ask(({ runtime }) => runtime.block(heightOrHash))
+    return this.#withNode(({ runtime }) => runtime.block(heightOrHash))
   }
 
   audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
-    return this.#ask(({ runtime }) => runtime.audit(heightOrHash))
+    return this.#withNode(({ runtime }) => runtime.audit(heightOrHash))
   }
 
   checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>> {
-    return this.#ask(({ runtime }) => runtime.checkBlock(heightOrHash))
+    return this.#withNode(({ runtime }) => runtime.checkBlock(heightOrHash))
   }
 
-  past(since: number): Promise<Result<RoomPast>> {
-    return this.#ask(async node => pastOf(node, since))
+  past(since: number): Promise<Result<ArrivalHistory>> {
+    return this.#withNode(async node => roomHistoryOf(node, since))
   }
 
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
-    return this.#ask(({ runtime }) => runtime.submit(intent))
+    return this.#withNode(({ runtime }) => runtime.submit(intent))
   }
 
   prove(subject: string): Promise<Result<string>> {
-    return this.#ask(({ runtime }) => runtime.prove(subject))
+    return this.#withNode(({ runtime }) => runtime.prove(subject))
   }
 
   checkpoint(): Promise<Result<SharedCheckpoint>> {
-    return this.#ask(({ runtime }) => runtime.checkpoint())
+    return this.#withNode(({ runtime }) => runtime.checkpoint())
   }
 
-  space(wish: SpaceWish | null): Promise<Result<SpaceView>> {
-    return this.#ask(async ({ runtime }) => ('space' in runtime ? runtime.space(wish) : LIGHT_SPACE))
+  space(command: SpaceCommand | null): Promise<Result<SpaceView>> {
+    return this.#withNode(async ({ runtime }) => ('space' in runtime ? runtime.space(command) : LIGHT_NODE_NO_PLOTS))
   }
 
   prune(): Promise<Result<number>> {
-    return this.#ask(async ({ runtime }) => ({ ok: true, value: await runtime.prune() }))
+    return this.#withNode(async ({ runtime }) => ({ ok: true, value: await runtime.prune() }))
   }
 
   async log() {
     return this.#node?.runtime.log.lines() ?? []
   }
 
-  async classroom(ask: ClassAsk): Promise<Result<ClassAnswer>> {
-    const keyed = this.#keyed
-    if (!('say' in ask)) return this.#ask(async node => inClass(node, ask))
+  async classroom(request: ClassroomRequest): Promise<Result<ClassroomResponse>> {
+    const keyedStore = this.#keyedStore
+    if (!('say' in request)) return this.#withNode(async node => handleClassRequest(node, request))
     // Signing needs only the key, so the node can identify itself to the class while it is still
     // starting.
-    return keyed === undefined ? NOT_STARTED : settled(async () => inWords(keyed, ask.say))
+    return keyedStore === undefined ? NOT_STARTED : catchAsFailure(async () => signForClass(keyedStore, request.say))
   }
 
   async cut(peerIds: string[]): Promise<void> {
@@ -224,14 +224,14 @@ export class NodeService implements NodeApi {
 
   async subscribe(listen: Listener): Promise<number> {
     const id = this.#nextId++
-    const listener = sendingChanged(listen)
-    this.#listeners.set(id, { listener, inner: this.#node?.runtime.subscribe(listener) ?? null })
+    const listener = encodeChainDeltas(listen)
+    this.#listeners.set(id, { listener, runtimeId: this.#node?.runtime.subscribe(listener) ?? null })
     return id
   }
 
   async unsubscribe(id: number): Promise<void> {
-    const inner = this.#listeners.get(id)?.inner
-    if (inner != null) this.#node?.runtime.unsubscribe(inner)
+    const runtimeId = this.#listeners.get(id)?.runtimeId
+    if (runtimeId != null) this.#node?.runtime.unsubscribe(runtimeId)
     this.#listeners.delete(id)
   }
 
@@ -242,7 +242,7 @@ export class NodeService implements NodeApi {
   // ----------------------------------------------------------------------- Features of a full node
 
   /** The full node's runtime, or null if no node is running or it is a light node. */
-  get #full(): NodeRuntime | null {
+  get #fullRuntime(): NodeRuntime | null {
     const runtime = this.#node?.runtime
     return runtime !== undefined && 'agent' in runtime ? runtime : null
   }
@@ -253,118 +253,118 @@ export class NodeService implements NodeApi {
   }
 
   ownHistory(): Promise<Result<DiscardedHistory>> {
-    return this.#ask(async () => this.#full?.ownHistory() ?? LIGHT)
+    return this.#withNode(async () => this.#fullRuntime?.ownHistory() ?? LIGHT_NODE_NO_AGENT)
   }
 
   resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>> {
-    return this.#ask(async () => this.#full?.resubmit(discarded) ?? LIGHT)
+    return this.#withNode(async () => this.#fullRuntime?.resubmit(discarded) ?? LIGHT_NODE_NO_AGENT)
   }
 
-  #ofAgent<T>(question: (agent: OwnAgent) => Promise<Result<T>>): Promise<Result<T>> {
-    return this.#ask(async () => (this.#full === null ? LIGHT : question(this.#full.agent)))
+  #withAgent<T>(operation: (agent: OwnAgent) => Promise<Result<T>>): Promise<Result<T>> {
+    return this.#withNode(async () => (this.#fullRuntime === null ? LIGHT_NODE_NO_AGENT : operation(this.#fullRuntime.agent)))
   }
 
   runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
-    return this.#ofAgent(agent => agent.run(program))
+    return this.#withAgent(agent => agent.run(program))
   }
 
   dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>> {
-    return this.#ofAgent(agent => agent.dryRun(program))
+    return this.#withAgent(agent => agent.dryRun(program))
   }
 
-  #ofGallery<T>(question: (gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial) => Result<T> | Promise<Result<T>>): Promise<Result<T>> {
-    return this.#ask(async ({ runtime }) => question((await runtime.social()).gallery))
+  #withGallery<T>(operation: (gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial) => Result<T> | Promise<Result<T>>): Promise<Result<T>> {
+    return this.#withNode(async ({ runtime }) => operation((await runtime.social()).gallery))
   }
 
   inspectMeme(draft: MemeDraft): Promise<Result<MemeInspection>> {
-    return this.#ofGallery(gallery => gallery.inspect(draft))
+    return this.#withGallery(gallery => gallery.inspect(draft))
   }
 
-  memes(before: number | null): Promise<Result<MemePage>> {
-    return this.#ofGallery(gallery => gallery.page(before))
+  memes(oldKeyFile: number | null): Promise<Result<MemePage>> {
+    return this.#withGallery(gallery => gallery.page(oldKeyFile))
   }
 
   meme(id: string): Promise<Result<MemeView>> {
-    return this.#ofGallery(gallery => gallery.meme(id))
+    return this.#withGallery(gallery => gallery.meme(id))
   }
 
   // -------------------------------------------------------------------------------- Keys and files
 
   exportKey(): Promise<Result<string>> {
-    return this.#ask(async node => ({ ok: true, value: await keyFileText(node) }))
+    return this.#withNode(async node => ({ ok: true, value: await keyFileText(node) }))
   }
 
   importKey(text: string): Promise<Result<{ agentId: string; replaced: string | null }>> {
-    return this.#ask(async node => {
+    return this.#withNode(async node => {
       // The key takes effect at the next start, which a store in memory does not survive.
-      if (isInMemory(node)) return NOTHING_KEPT
+      if (isInMemory(node)) return MEMORY_ONLY
       const { runtime, store } = node
       return replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
     })
   }
 
   keyProtection(): Promise<Result<KeyProtection>> {
-    return this.#ask(async node => {
+    return this.#withNode(async node => {
       if (isInMemory(node)) return { ok: true, value: 'memory' }
       return { ok: true, value: (await node.store.sealedKey()) === null ? 'open' : 'passphrase' }
     })
   }
 
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
-    return this.#ask(async node => {
-      if (isInMemory(node)) return NOTHING_KEPT
-      const result = await changed(node.store, current, next)
+    return this.#withNode(async node => {
+      if (isInMemory(node)) return MEMORY_ONLY
+      const result = await changeKeyProtection(node.store, current, next)
       if (result.ok) this.#passphrase = next
       return result
     })
   }
 
   exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>> {
-    return this.#ask(async ({ runtime, store }) => exportFrom(store, withKey, passphrase, () => runtime.status().stalledSince === null))
+    return this.#withNode(async ({ runtime, store }) => exportStore(store, withKey, passphrase, () => runtime.status().stalledSince === null))
   }
 
   exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
-    return settled(async () => exportEarlier(networkId))
+    return catchAsFailure(async () => exportEarlierNetwork(networkId))
   }
 
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
-    return settled(async () => {
-      const contents = await readFile(file, passphrase)
+    return catchAsFailure(async () => {
+      const contents = await verifyNodeFile(file, passphrase)
       if (!contents.ok) return contents
       const node = this.#node
-      if (node !== null && isInMemory(node)) return NOTHING_KEPT
-      if (node === null || node.runtime.networkId !== contents.value.networkId) return keepInFreeSlot(contents.value)
-      return this.#replace(node, contents.value)
+      if (node !== null && isInMemory(node)) return MEMORY_ONLY
+      if (node === null || node.runtime.networkId !== contents.value.networkId) return importIntoFreeSlot(contents.value)
+      return this.#replaceRunningNode(node, contents.value)
     })
   }
 
   /** Halts the running node and imports the file into its store. */
-  async #replace(node: OpenedNode, contents: NodeContents): Promise<Result<ImportedNode>> {
-    const before = await keyFileText(node)
+  async #replaceRunningNode(node: OpenedNode, contents: NodeContents): Promise<Result<ImportedNode>> {
+    const oldKeyFile = await keyFileText(node)
     const { agentId } = node.runtime
     await node.runtime.halt()
     try {
-      const imported = await keepIn(node.store, contents, this.#passphrase)
-      return { ok: true, value: { ...imported, replaced: imported.agentId === agentId ? null : before } }
+      const imported = await importIntoStore(node.store, contents, this.#passphrase)
+      return { ok: true, value: { ...imported, replaced: imported.agentId === agentId ? null : oldKeyFile } }
     } catch (error) {
       // The import may already have replaced the key. In that case `oldKeyFile` is the only copy of
       // the old key and must be returned.
-      const present = await agentIn(node.store).catch(() => agentId)
+      const currentAgentId = await storedAgentId(node.store).catch(() => agentId)
       const { networkId, final } = contents
-      if (present !== agentId) return { ok: true, value: { networkId, finalHeight: final.height, agentId: present, replaced: before } }
-      return { ...failureOf(error), code: IMPORT_UNDONE }
+      if (currentAgentId !== agentId) return { ok: true, value: { networkId, finalHeight: final.height, agentId: currentAgentId, replaced: oldKeyFile } }
+      return { ...failureOf(error), code: IMPORT_ROLLED_BACK }
     }
   }
 
   forgetNetwork(): Promise<Result<null>> {
-    return settled(async () => {
+    return catchAsFailure(async () => {
       await forgetOriginGenesis()
       return { ok: true, value: null }
     })
   }
 
   erase(): Promise<Result<null>> {
-    return this.#ask(async ({ runtime, store }) => {
+    return this.#withNode(async ({ runtime, store }) => {
       const { publicKey } = runtime.status()
       await runtime.halt()
       await store.erase()
@@ -377,4 +377,4 @@ export class NodeService implements NodeApi {
   }
 }
 
-const keyFileText = async ({ store, runtime }: OpenedNode): Promise<string> => keyFileOf(store, runtime.networkId)
+const keyFileText = async ({ store, runtime }: OpenedNode): Promise<string> => exportKeyFile(store, runtime.networkId)

@@ -3,39 +3,39 @@
  * reports progress at each step.
  */
 import type { StartOptions } from '../bridge/api'
-import type { Missing } from '../bridge/views'
+import type { Limitation } from '../bridge/views'
 import { fromHex } from '../core/bytes'
 import { publicKeyOf } from '../core/crypto/ed25519'
-import { decodeGenesis, isNobody } from '../core/genesis'
+import { decodeGenesis, isZeroKey } from '../core/genesis'
 import type { Checkpoint } from '../core/light/stateHeader'
 import { RULES_VERSION } from '../core/state/version'
-import { keptChain } from '../node/disk/keptChain'
-import type { KeptChain } from '../node/disk/keptChain'
-import { beginning } from '../node/light/beginning'
+import { loadChain } from '../node/disk/keptChain'
+import type { StoredChain } from '../node/disk/keptChain'
+import { startingCheckpoint } from '../node/light/beginning'
 import { LightRuntime } from '../node/light/lightRuntime'
 import { peerIdOfPublicKey } from '../node/peerIds'
 import type { Identity, NodeStore } from '../node/ports'
 import { NodeRuntime } from '../node/runtime'
-import type { PastBook } from '../node/views/pastBook'
-import { signatureJudge } from '../node/views/signatures'
+import type { ArrivalLog } from '../node/views/pastBook'
+import { createNodeVerifier } from '../node/views/signatures'
 import { createBrowserNetwork } from '../platform/browser/createBrowserNetwork'
-import { founderIsKept, rememberNetwork } from '../platform/browser/originDb'
-import { createWebCryptoFast } from '../platform/crypto/webCryptoFast'
+import { clearPendingFounder, rememberNetwork } from '../platform/browser/originDb'
+import { createWebCryptoFastVerifier } from '../platform/crypto/webCryptoFast'
 import { systemClock } from '../platform/systemClock'
 import { chooseNetwork } from './chooseNetwork'
-import { tabComputeThread } from './computeThread'
-import { freshIdentity, usableName } from './identity'
-import { LateNetwork } from './lateNetwork'
-import { missingPermission } from './localNetwork'
-import { takeNewestHere } from './newestHere'
+import { createTabComputeThread } from './computeThread'
+import { createIdentity, validateName } from './identity'
+import { DeferredNetwork } from './lateNetwork'
+import { checkLocalNetworkPermission } from './localNetwork'
+import { adoptNewestChain } from './newestHere'
 import { openPlots } from './openPlots'
 import { openScripts } from './openScripts'
-import { openKey, openStore } from './openStore'
-import { learnFrom } from './learnFrom'
-import { outdated, StartFailure } from './startFailure'
+import { unlockKey, openStore } from './openStore'
+import { catchUpFromAuthority } from './learnFrom'
+import { outdatedFailure, StartFailure } from './startFailure'
 import { StorageWait } from './storageWait'
 import { usableTransports } from './usableTransports'
-import { closedIn, whatIsMissing } from './whatIsMissing'
+import { remoteNetworkLimitation, detectLimitations } from './whatIsMissing'
 
 declare const __APP_VERSION__: string
 
@@ -43,122 +43,122 @@ declare const __APP_VERSION__: string
  * If a room's genesis has not arrived after this long, the user is told that no member is online.
  * The search continues.
  */
-const GENESIS_PATIENCE_MS = 20_000
+const GENESIS_NOTICE_DELAY_MS = 20_000
 
 /**
  * A store with an unlocked key, and its network id. This is enough to sign messages before the node
  * is running.
  */
-export interface Keyed {
+export interface KeyedStore {
   store: NodeStore
   networkId: string
 }
 
 /** Receives a user-facing description of the current start-up step. */
-type Tell = (sentence: string, keyed?: Keyed) => void
+type ProgressListener = (message: string, keyedStore?: KeyedStore) => void
 
 export interface OpenedNode {
   runtime: NodeRuntime | LightRuntime
   store: NodeStore
-  network: LateNetwork
+  network: DeferredNetwork
   /**
    * Records the messages that the node receives. `log` is null until recording begins after the
    * start, and stays null for a light node, which receives no votes.
    */
-  heard: { book: PastBook | null }
+  arrivals: { log: ArrivalLog | null }
   /** The name of the identity slot that the node holds, or null if the store is in memory. */
-  place: string | null
+  slotName: string | null
   release(): Promise<void>
 }
 
 export interface StartListener {
-  tell: Tell
+  onProgress: ProgressListener
   /**
    * Reports that storage is delaying the start. The warning applies until the next `onProgress`
    * call.
    */
-  warn: (sentence: string) => void
+  warn: (message: string) => void
   /** This tab has lost its identity slot, so the node must stop. */
   onLost: () => void
 }
 
-export async function openNode(options: StartOptions, rtcPort: MessagePort | null, { tell, warn, onLost }: StartListener): Promise<OpenedNode> {
-  if (options.rules !== null && options.rules > RULES_VERSION) throw outdated()
-  const missing = whatIsMissing(options)
-  if (options.name !== null) usableName(options.name)
+export async function openNode(options: StartOptions, rtcPort: MessagePort | null, { onProgress, warn, onLost }: StartListener): Promise<OpenedNode> {
+  if (options.rules !== null && options.rules > RULES_VERSION) throw outdatedFailure()
+  const missing = detectLimitations(options)
+  if (options.name !== null) validateName(options.name)
   const usable = usableTransports(options, missing)
-  const wait = new StorageWait(warn, tell)
-  tell('Looking for the network…')
+  const wait = new StorageWait(warn, onProgress)
+  onProgress('Looking for the network…')
   const { networkId, genesis, founder } = await chooseNetwork(options, missing, wait)
-  tell('Opening this tab’s identity and chain…')
+  onProgress('Opening this tab’s identity and chain…')
   const { store, slot } = await wait.for(
-    openStore(networkId, missing, { own: options.place, temporary: options.temporary, onLost, onWaiting: () => wait.blameTab() })
+    openStore(networkId, missing, { own: options.place, temporary: options.temporary, onLost, onWaiting: () => wait.warnBlockedByTab() })
   )
-  const isFirst = slot === null || slot.slot === 0
-  const read = async (): Promise<Disk> => {
-    await openKey(store, options)
+  const isFirstSlot = slot === null || slot.slot === 0
+  const read = async (): Promise<StartState> => {
+    await unlockKey(store, options)
     if (options.afresh) await store.forgetChain()
     // Errors are ignored, because the node can still start from its own chain.
-    else if (options.networkId === null && slot?.slot === 0) await takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
+    else if (options.networkId === null && slot?.slot === 0) await adoptNewestChain(networkId, store, founder, onProgress).catch(() => undefined)
     // This must use the same store handle that will vote. Opening the store again would compare it
     // with the watermark file and close the heights again.
     if (options.reopenHeights) await store.reopenHeights()
-    return readDisk(store, networkId, options, missing, tell)
+    return loadStartState(store, networkId, options, missing, onProgress)
   }
-  const { kept, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
+  const { chain, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
     await store.close()
     await slot?.release()
     throw error
   })
-  const identity = await wait.for(store.identity(() => (isFirst ? founder : null) ?? freshIdentity(options.name)))
-  if (slot?.slot === 0 && founder !== null) await wait.for(founderIsKept()).catch(() => undefined)
-  tell(`This tab is ${identity.name}. Connecting to peers…`, { store, networkId })
+  const identity = await wait.for(store.identity(() => (isFirstSlot ? founder : null) ?? createIdentity(options.name)))
+  if (slot?.slot === 0 && founder !== null) await wait.for(clearPendingFounder()).catch(() => undefined)
+  onProgress(`This tab is ${identity.name}. Connecting to peers…`, { store, networkId })
   // The host that served the page can be reached without the local network permission.
-  const isElsewhere = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
-  const permission = isElsewhere ? await missingPermission(options.page.origin, options.relays, navigator.permissions) : null
+  const hasCrossHostRelay = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
+  const permission = hasCrossHostRelay ? await checkLocalNetworkPermission(options.page.origin, options.relays, navigator.permissions) : null
   if (permission !== null) {
     missing.push(permission)
-    tell(`${permission.effect} ${permission.remedy}`)
+    onProgress(`${permission.effect} ${permission.remedy}`)
   }
-  const network = new LateNetwork(
-    await networkOf(identity, networkId, { ...options, transports: usable }, rtcPort, reason => void missing.push(closedIn(reason)))
+  const network = new DeferredNetwork(
+    await createNetwork(identity, networkId, { ...options, transports: usable }, rtcPort, reason => void missing.push(remoteNetworkLimitation(reason)))
   )
   // Start connecting while the chain loads. If this fails, the error surfaces again when the node
   // starts the network.
   network.open().catch(() => undefined)
-  const body = genesis ?? kept.stored?.genesis ?? (await genesisFrom(network, networkId, tell))
-  if (slot !== null) await wait.for(rememberNetwork(networkId, body, Date.now())).catch(() => undefined)
-  const teacher = options.afresh ? authorityOf(body) : null
-  if (teacher !== null) network.hearOnly(teacher)
-  const elsewhere = tabComputeThread(options.role === 'light')
-  const judge = signatureJudge(await createWebCryptoFast(globalThis.crypto.subtle), elsewhere)
-  const shared = { store, network, identity, genesis: body, clock: systemClock, ...judge, version: __APP_VERSION__, missing }
-  const heard: OpenedNode['heard'] = { book: null }
+  const genesisBytes = genesis ?? chain.stored?.genesis ?? (await waitForGenesis(network, networkId, onProgress))
+  if (slot !== null) await wait.for(rememberNetwork(networkId, genesisBytes, Date.now())).catch(() => undefined)
+  const authority = options.afresh ? authorityPeerId(genesisBytes) : null
+  if (authority !== null) network.restrictTo(authority)
+  const computeThread = createTabComputeThread(options.role === 'light')
+  const verification = createNodeVerifier(await createWebCryptoFastVerifier(globalThis.crypto.subtle), computeThread)
+  const shared = { store, network, identity, genesis: genesisBytes, clock: systemClock, ...verification, version: __APP_VERSION__, missing }
+  const arrivals: OpenedNode['arrivals'] = { log: null }
   const runtime =
     options.role === 'light'
-      ? await LightRuntime.open({ ...shared, checkpoint }, kept)
+      ? await LightRuntime.open({ ...shared, checkpoint }, chain)
       : await NodeRuntime.open(
           {
             ...shared,
             role: options.role,
             renewsRules: true,
-            onInput: (...told) => heard.book?.hear(...told),
+            onInput: (...args) => arrivals.log?.record(...args),
             openScripts: async () => openScripts(),
-            openPlots: async kept => openPlots(publicKeyOf(identity.secretKey), kept)
+            openPlots: async onlyIfStored => openPlots(publicKeyOf(identity.secretKey), onlyIfStored)
           },
-          kept
+          chain
         )
-  const stopLearning = teacher === null ? null : learnFrom(teacher, network, runtime)
+  const stopCatchUp = authority === null ? null : catchUpFromAuthority(authority, network, runtime)
   const release = async (): Promise<void> => {
-    stopLearning?.()
-    elsewhere?.end()
+    stopCatchUp?.()
+    computeThread?.end()
     await slot?.release()
   }
-  return { runtime, store, network, heard, place: slot?.name ?? null, release }
+  return { runtime, store, network, arrivals, slotName: slot?.name ?? null, release }
 }
 
-interface Disk {
-  kept: KeptChain
+interface StartState {
+  chain: StoredChain
   checkpoint: Checkpoint | undefined
 }
 
@@ -166,24 +166,24 @@ interface Disk {
  * Loads the stored chain and the trusted checkpoint, if one was given.
  * @throws StartFailure if the stored chain has a different block at the checkpoint's height
  */
-async function readDisk(store: NodeStore, networkId: string, options: StartOptions, missing: Missing[], tell: Tell): Promise<Disk> {
-  const kept = await keptChain(store, text => {
-    tell(text)
+async function loadStartState(store: NodeStore, networkId: string, options: StartOptions, missing: Limitation[], onProgress: ProgressListener): Promise<StartState> {
+  const chain = await loadChain(store, text => {
+    onProgress(text)
     missing.push({ what: 'Chain', effect: text, remedy: 'Keep another member’s tab open until this tab has caught up.' })
   })
-  if (options.checkpoint === null) return { kept, checkpoint: undefined }
-  const found = await beginning(store, networkId, options.checkpoint, tell)
+  if (options.checkpoint === null) return { chain, checkpoint: undefined }
+  const found = await startingCheckpoint(store, networkId, options.checkpoint, onProgress)
   if (!found.ok) throw new StartFailure(found.code, found.message)
-  return { kept, checkpoint: found.value }
+  return { chain, checkpoint: found.value }
 }
 
 /** Returns the peer id of the room's authority, or null if the room has none. */
-function authorityOf(genesis: Uint8Array): string | null {
+function authorityPeerId(genesis: Uint8Array): string | null {
   const decoded = decodeGenesis(genesis)
-  return decoded.ok && !isNobody(decoded.value.authority) ? peerIdOfPublicKey(decoded.value.authority) : null
+  return decoded.ok && !isZeroKey(decoded.value.authority) ? peerIdOfPublicKey(decoded.value.authority) : null
 }
 
-function networkOf(
+function createNetwork(
   { secretKey }: Identity,
   networkId: string,
   { relays, transports, iceServers }: StartOptions,
@@ -204,10 +204,10 @@ function networkOf(
 }
 
 /** Fetches the genesis from a peer, because a room link contains only its hash. */
-async function genesisFrom(network: LateNetwork, networkId: string, tell: Tell): Promise<Uint8Array> {
-  const nobody = 'No member of this room is online yet. Waiting for one to connect. If you expected others to be here, check the link.'
-  const patience = setTimeout(() => tell(nobody), GENESIS_PATIENCE_MS)
+async function waitForGenesis(network: DeferredNetwork, networkId: string, onProgress: ProgressListener): Promise<Uint8Array> {
+  const notice = 'No member of this room is online yet. Waiting for one to connect. If you expected others to be here, check the link.'
+  const noticeTimer = setTimeout(() => onProgress(notice), GENESIS_NOTICE_DELAY_MS)
   const genesis = await network.fetchGenesis(fromHex(networkId)!)
-  clearTimeout(patience)
+  clearTimeout(noticeTimer)
   return genesis
 }

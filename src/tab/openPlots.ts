@@ -9,8 +9,8 @@ import { hasPlots } from '../platform/browser/plotFolder'
 export { removePlots } from '../platform/browser/plotFolder'
 
 /** @param onlyIfStored if true, returns null unless this agent already has plots in this browser */
-export async function openPlots(owner: Uint8Array, kept: boolean): Promise<OpenedPlots | null> {
-  if (kept && !(await hasPlots(owner))) return null
+export async function openPlots(owner: Uint8Array, onlyIfStored: boolean): Promise<OpenedPlots | null> {
+  if (onlyIfStored && !(await hasPlots(owner))) return null
   const worker = new Worker(new URL('../../workers/plot.worker.ts', import.meta.url), { type: 'module', name: 'quorumble plots' })
-  return { cores: navigator.hardwareConcurrency, most: PLOT_BYTES.most, thread: wrap<PlotThread>(worker), end: () => worker.terminate() }
+  return { cores: navigator.hardwareConcurrency, maxPlotBytes: PLOT_BYTES.max, thread: wrap<PlotThread>(worker), end: () => worker.terminate() }
 }

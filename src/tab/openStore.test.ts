@@ -2,20 +2,20 @@ import 'fake-indexeddb/auto'
 import { openDB } from 'idb'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { StartOptions } from '../bridge/api'
-import type { Missing } from '../bridge/views'
+import type { Limitation } from '../bridge/views'
 import { databaseName } from '../platform/browser/idbStore'
-import { foundNetwork } from './foundNetwork'
-import { freshIdentity } from './identity'
+import { openOriginNetwork } from './foundNetwork'
+import { createIdentity } from './identity'
 import { openStore } from './openStore'
 import { usableTransports } from './usableTransports'
 
 let networks = 0
 let network = ''
-let missing: Missing[] = []
+let limitations: Limitation[] = []
 
 beforeEach(() => {
   network = (++networks).toString(16).padStart(16, 'f')
-  missing = []
+  limitations = []
   vi.stubGlobal('navigator', {})
 })
 afterEach(() => {
@@ -29,8 +29,8 @@ afterEach(() => {
  * @returns the agent's name and its slot
  */
 async function visit(nameIfNew: string, temporary = false) {
-  const { store, slot } = await openStore(network, missing, { temporary })
-  const { name } = await store.identity(() => freshIdentity(nameIfNew))
+  const { store, slot } = await openStore(network, limitations, { temporary })
+  const { name } = await store.identity(() => createIdentity(nameIfNew))
   await store.close()
   await slot?.release()
   return { name, slot: slot?.slot ?? 'memory' }
@@ -65,7 +65,7 @@ describe('the store of a starting node', () => {
   ])('falls back to memory and reports this when %s blocks site data', async (_, error) => {
     failOpening('', error)
     expect(await visit('Ada')).toEqual({ name: 'Ada', slot: 'memory' })
-    expect(missing).toMatchObject([{ effect: expect.stringContaining('does not let this site store data') }])
+    expect(limitations).toMatchObject([{ effect: expect.stringContaining('does not let this site store data') }])
   })
 
   it('leaves the stored agent untouched when a temporary agent is requested', async () => {
@@ -103,17 +103,17 @@ describe('the store of a starting node', () => {
 
 it('does not create a second network when the stored one cannot be read', async () => {
   const options = { name: null } as StartOptions
-  const { networkId } = await foundNetwork(options, missing)
+  const { networkId } = await openOriginNetwork(options, limitations)
   const failing = failOpening('', new DOMException('failed', 'UnknownError'))
-  await expect(foundNetwork(options, missing)).rejects.toMatchObject({ code: 'unavailable' })
+  await expect(openOriginNetwork(options, limitations)).rejects.toMatchObject({ code: 'unavailable' })
   failing.mockRestore()
-  expect((await foundNetwork(options, missing)).networkId).toBe(networkId)
+  expect((await openOriginNetwork(options, limitations)).networkId).toBe(networkId)
 })
 
 it('uses only the server when BroadcastChannel is unavailable, and fails with the cause if there is no server', () => {
   vi.stubGlobal('BroadcastChannel', undefined)
   const options = { transports: { tab: true, webrtc: true, relay: true }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] } as StartOptions
-  expect(usableTransports(options, missing)).toEqual({ tab: false, webrtc: true, relay: true })
-  expect(missing).toMatchObject([{ what: 'Links between tabs' }])
-  expect(() => usableTransports({ ...options, relays: [] }, missing)).toThrow('there is no server')
+  expect(usableTransports(options, limitations)).toEqual({ tab: false, webrtc: true, relay: true })
+  expect(limitations).toMatchObject([{ what: 'Links between tabs' }])
+  expect(() => usableTransports({ ...options, relays: [] }, limitations)).toThrow('there is no server')
 })

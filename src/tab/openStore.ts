@@ -3,27 +3,27 @@
  * store.
  */
 import type { StartOptions } from '../bridge/api'
-import type { Missing } from '../bridge/views'
+import type { Limitation } from '../bridge/views'
 import { unlockStore } from '../node/disk/keyLock'
-import { agentIdText, markName } from '../node/disk/markName'
+import { agentIdText, watermarkFileName } from '../node/disk/markName'
 import type { NodeStore } from '../node/ports'
 import { isDenied } from '../platform/browser/idbErrors'
 import { openIdbStore } from '../platform/browser/idbStore'
 import { takeSlot } from '../platform/browser/identitySlots'
 import type { HeldSlot, SlotRequest } from '../platform/browser/identitySlots'
-import { marksInPrivateFiles, noteInPrivateFile } from '../platform/browser/privateFiles'
+import { opfsWatermarks, opfsOwnerRecord } from '../platform/browser/privateFiles'
 import { MemoryStore } from '../platform/memoryStore'
-import { LockedKey } from './startFailure'
+import { LockedKeyError } from './startFailure'
 
 const LOST_ON_RELOAD = 'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
 
-const DENIED: Missing = {
+const DENIED: Limitation = {
   what: 'Storage',
   effect: `The browser does not let this site store data. ${LOST_ON_RELOAD}`,
   remedy: 'Export the key on this screen to keep the agent. Then allow site data for this address and reload.'
 }
 
-const TEMPORARY: Missing = {
+const TEMPORARY: Limitation = {
   what: 'Storage',
   effect: `You joined as a temporary agent. ${LOST_ON_RELOAD}`,
   remedy: 'Export the key on this screen to keep the agent. Reload to try this browser’s storage again.'
@@ -33,8 +33,8 @@ const TEMPORARY: Missing = {
 export async function openSlotStore(networkId: string, request?: SlotRequest): Promise<{ store: NodeStore; slot: HeldSlot }> {
   const slot = await takeSlot(networkId, request)
   try {
-    const maker = noteInPrivateFile(slot.name.replaceAll('/', '-'), agentIdText)
-    return { store: await openIdbStore(networkId, slot.slot, { openMark: marksInPrivateFiles(markName), maker }), slot }
+    const ownerRecord = opfsOwnerRecord(slot.name.replaceAll('/', '-'), agentIdText)
+    return { store: await openIdbStore(networkId, slot.slot, { openWatermark: opfsWatermarks(watermarkFileName), ownerRecord }), slot }
   } catch (error) {
     await slot.release()
     throw error
@@ -50,7 +50,7 @@ export async function openSlotStore(networkId: string, request?: SlotRequest): P
  */
 export async function openStore(
   networkId: string,
-  missing: Missing[],
+  limitations: Limitation[],
   { temporary = false, ...request }: SlotRequest & Pick<StartOptions, 'temporary'>
 ): Promise<{ store: NodeStore; slot: HeldSlot | null }> {
   try {
@@ -58,7 +58,7 @@ export async function openStore(
   } catch (error) {
     if (!isDenied(error)) throw error
   }
-  missing.push(temporary ? TEMPORARY : DENIED)
+  limitations.push(temporary ? TEMPORARY : DENIED)
   return { store: new MemoryStore(), slot: null }
 }
 
@@ -67,10 +67,10 @@ export async function openStore(
  * forget that key.
  * @throws LockedKeyError
  */
-export async function openKey(store: NodeStore, { passphrase, forget }: StartOptions): Promise<void> {
+export async function unlockKey(store: NodeStore, { passphrase, forget }: StartOptions): Promise<void> {
   const sealed = await store.sealedKey()
   if (sealed === null) return
   if (forget === sealed.publicKey) return store.erase()
   const opened = await unlockStore(store, passphrase)
-  if (!opened.ok) throw new LockedKey(opened.code, opened.detail, { publicKey: sealed.publicKey, name: sealed.name })
+  if (!opened.ok) throw new LockedKeyError(opened.code, opened.detail, { publicKey: sealed.publicKey, name: sealed.name })
 }

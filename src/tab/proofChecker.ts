@@ -10,7 +10,7 @@ import { VerificationCache } from '../core/crypto/verificationCache'
 import { createPrefetch, createSyncVerifier } from '../core/crypto/verifier'
 import type { AsyncFastVerifier } from '../core/crypto/verifier'
 
-const SENTENCES: Record<string, string> = {
+const PARSE_ERROR_MESSAGES: Record<string, string> = {
   'not-json': 'This is not a proof file because it is not valid JSON. Paste the whole text, including the braces.',
   'bad-format': 'This is valid JSON, but it is not a Quorumble proof file.',
   'bad-version': 'This proof file was created by a different version of Quorumble.',
@@ -25,7 +25,7 @@ export class ProofChecker implements ProofApi {
 
   async check(text: string): Promise<Result<ProofReport>> {
     const file = parseProofFile(text)
-    if (!file.ok) return { ok: false, code: file.code, message: SENTENCES[file.code] ?? `The proof file has an invalid field. ${file.detail}.` }
+    if (!file.ok) return { ok: false, code: file.code, message: PARSE_ERROR_MESSAGES[file.code] ?? `The proof file has an invalid field. ${file.detail}.` }
     const options = { cache: this.#cache, fast: await this.fast }
     await createPrefetch(options)(signatureChecks(file.value))
     return { ok: true, value: checkProof(file.value, createSyncVerifier({ cache: this.#cache, fast: null })) }

@@ -4,10 +4,10 @@
  */
 import 'fake-indexeddb/auto'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { patience } from '../../scripts/lib/pace.mjs'
+import { scaledTimeout } from '../../scripts/lib/pace.mjs'
 import { NO_SERVER } from '../app/bootstrap'
 import { AgentPrograms } from '../app/state/node/agentPrograms'
-import { ThisTab } from '../app/state/node/thisTab.svelte'
+import { TabNode } from '../app/state/node/thisTab.svelte'
 import { Settings } from '../app/state/settings.svelte'
 import { fakeStorage } from '../app/testing/fakeStorage'
 import { exportNode } from '../node/disk/nodeFile'
@@ -15,11 +15,11 @@ import { storedIdentity } from '../node/disk/storedIdentity'
 import { NodeService } from './nodeService'
 import { openSlotStore } from './openStore'
 
-const POLL = { timeout: patience(45_000), interval: 100 }
+const POLL = { timeout: scaledTimeout(45_000), interval: 100 }
 
 function newTab() {
   const storage = fakeStorage()
-  const around = {
+  const environment = {
     backend: { openNode: () => ({ api: new NodeService(Promise.resolve(null)), onFailure: () => undefined, close: () => undefined }) },
     bootstrap: async () => NO_SERVER,
     rtcWire: async () => null,
@@ -27,7 +27,7 @@ function newTab() {
     page: { secureContext: true, origin: 'http://localhost' },
     settings: new Settings(storage, '')
   }
-  return new ThisTab(around, { open: async () => undefined, close: () => undefined })
+  return new TabNode(environment, { open: async () => undefined, close: () => undefined })
 }
 
 /** Earlier releases exported only the height up to which the key had signed, without its votes. */
@@ -42,7 +42,7 @@ async function oldMidBlockExport(networkId) {
   return file.value
 }
 
-it('continues from an old mid-block export after a forced restart', { tags: 'slow', timeout: patience(120_000) }, async () => {
+it('continues from an old mid-block export after a forced restart', { tags: 'slow', timeout: scaledTimeout(120_000) }, async () => {
   vi.stubGlobal('navigator', {})
   vi.stubGlobal('__APP_VERSION__', 'test')
   const tab = newTab()

@@ -14,15 +14,15 @@ export class StorageWait {
 
   /** @param onProgress reports that a wait which caused a warning is over */
   constructor(
-    private readonly warn: (sentence: string) => void,
-    private readonly tell: (sentence: string) => void
+    private readonly warn: (message: string) => void,
+    private readonly onProgress: (message: string) => void
   ) {}
 
   /** Waits for one storage step without a time limit, and warns if it is slow. */
   async for<T>(step: Promise<T>): Promise<T> {
-    this.#timer = setTimeout(() => this.#explain(WAITING_FOR_DATABASE), SLOW_STORAGE_MS)
+    this.#timer = setTimeout(() => this.#showWarning(WAITING_FOR_DATABASE), SLOW_STORAGE_MS)
     const result = await step.finally(() => clearTimeout(this.#timer))
-    if (this.#hasWarned) this.tell('The browser’s storage has answered.')
+    if (this.#hasWarned) this.onProgress('The browser’s storage has answered.')
     this.#hasWarned = false
     return result
   }
@@ -31,13 +31,13 @@ export class StorageWait {
    * Warns immediately that the current step is waiting for another tab rather than for the
    * database.
    */
-  blameTab(): void {
+  warnBlockedByTab(): void {
     clearTimeout(this.#timer)
-    this.#explain(WAITING_FOR_TAB)
+    this.#showWarning(WAITING_FOR_TAB)
   }
 
-  #explain(sentence: string): void {
+  #showWarning(message: string): void {
     this.#hasWarned = true
-    this.warn(sentence)
+    this.warn(message)
   }
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { whatIsMissing } from './whatIsMissing'
+import { detectLimitations } from './whatIsMissing'
 
 const adviceFor = (hasWebRtc, webrtc) =>
-  whatIsMissing({ page: { secureContext: true, hasWebRtc }, transports: { webrtc }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] }).map(({ remedy }) => remedy)
+  detectLimitations({ page: { secureContext: true, hasWebRtc }, transports: { webrtc }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] }).map(({ remedy }) => remedy)
 
 it('suggests the page’s WebRTC switch only if the browser supports WebRTC', () => {
   expect(adviceFor(true, true)).toEqual([])

@@ -1,7 +1,7 @@
 /** Drives Chromium through Playwright, using the same build as the other end-to-end tests. */
 import { chromium } from 'playwright-core'
 import { launchOptions } from '../../support/chromium'
-import { patience } from '../../support/wait'
+import { scaleTimeout } from '../../support/wait'
 import { COMMAND_MS, LAPTOP, type Driver } from './driver'
 
 export async function launchChromium(proxyPort: number): Promise<Driver> {
@@ -9,9 +9,9 @@ export async function launchChromium(proxyPort: number): Promise<Driver> {
   // Hiding WebRTC addresses behind mDNS names would send multicast to the local network. Chromium
   // reads only one --disable-features flag, so the existing one is extended.
   const args = options.args.map(flag => (flag.startsWith('--disable-features=') ? `${flag},WebRtcHideLocalIpsWithMdns` : flag))
-  const browser = await chromium.launch({ ...options, args, timeout: patience(COMMAND_MS) })
+  const browser = await chromium.launch({ ...options, args, timeout: scaleTimeout(COMMAND_MS) })
   const page = await browser.newPage({ viewport: LAPTOP })
-  page.setDefaultTimeout(patience(COMMAND_MS))
+  page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
   return {
     version: browser.version(),
     goto: url => page.goto(url),

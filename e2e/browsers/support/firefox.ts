@@ -4,14 +4,14 @@
  */
 import { launch } from 'puppeteer-core'
 import { browserProgram } from '../../../scripts/lib/browsers.mjs'
-import { patience } from '../../support/wait'
+import { scaleTimeout } from '../../support/wait'
 import { COMMAND_MS, LAPTOP, type Driver } from './driver'
 
 export async function launchFirefox(proxyPort: number): Promise<Driver> {
   const browser = await launch({
     browser: 'firefox',
     executablePath: browserProgram('firefox'),
-    timeout: patience(COMMAND_MS),
+    timeout: scaleTimeout(COMMAND_MS),
     defaultViewport: null,
     // Reporting every request costs CPU time, and no test reads it.
     networkEnabled: false,
@@ -33,7 +33,7 @@ export async function launchFirefox(proxyPort: number): Promise<Driver> {
     }
   })
   const page = (await browser.pages())[0] ?? (await browser.newPage())
-  page.setDefaultTimeout(patience(COMMAND_MS))
+  page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
   await page.setViewport(LAPTOP)
   return {
     version: (await browser.version()).replace(/^.*\//, ''),

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
 import { root } from '../../../scripts/lib/stages.mjs'
 import { startServer, type RunningServer } from '../../support/server'
-import { crowd } from '../../support/wait'
+import { loadFactor } from '../../support/wait'
 import type { Engine } from './driver'
 import { startProxy, type Proxy } from './proxy'
 import { Tab } from './tab'
@@ -28,7 +28,7 @@ export function useRoom(engines: readonly Engine[], host: string): Room {
   let proxy: Proxy | undefined
 
   beforeAll(async () => {
-    const intervalMs = Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, Math.round(crowd()) * 1000))
+    const intervalMs = Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, Math.round(loadFactor()) * 1000))
     room.server = await startServer({ intervalMs })
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)

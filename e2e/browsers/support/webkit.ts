@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { Builder, type WebDriver } from 'selenium-webdriver'
 import { browserProgram } from '../../../scripts/lib/browsers.mjs'
 import { probePort } from '../../support/server'
-import { patience, waitFor, withinMs } from '../../support/wait'
+import { scaleTimeout, waitFor, withinMs } from '../../support/wait'
 import { COMMAND_MS, LAPTOP, type Driver, type Size } from './driver'
 
 /**
@@ -21,7 +21,7 @@ const DEFAULT_DPI = 96
 const SCREEN = '3300x1200x24'
 
 /** Adds a deadline: WebKitWebDriver sometimes never answers. */
-const command = <T>(answer: Promise<T>): Promise<T> => withinMs(patience(COMMAND_MS), answer)
+const command = <T>(answer: Promise<T>): Promise<T> => withinMs(scaleTimeout(COMMAND_MS), answer)
 
 async function viewportOf(session: WebDriver): Promise<Size> {
   return command(session.executeScript<Size>('return { width: innerWidth, height: innerHeight }'))
@@ -89,7 +89,7 @@ export async function launchWebKit(proxyPort: number): Promise<Driver> {
       browserName: 'MiniBrowser',
       // The standard `proxy` capability does not apply a SOCKS proxy to http addresses here.
       'webkitgtk:browserOptions': { args: ['--automation', `--proxy=socks5://127.0.0.1:${proxyPort}`] },
-      timeouts: { script: Math.ceil(patience(COMMAND_MS)) }
+      timeouts: { script: Math.ceil(scaleTimeout(COMMAND_MS)) }
     }
     const session = await command<WebDriver>(new Builder().disableEnvironmentOverrides().usingServer(url).withCapabilities(capabilities).build())
     await resize(session, LAPTOP)

@@ -15,44 +15,44 @@ import type { MessageName } from '../../../src/core/wire'
 import { TOPIC_KINDS } from '../../../src/node/messages'
 import type { Examples } from './examples'
 import { fieldsOf, spansOf } from './layout'
-import type { Names, Titles } from './layout'
-import { MESSAGES_MEAN, RECORDS_MEAN, TRANSACTIONS_MEAN } from './meanings'
+import type { EntryNames, TypeTitles } from './layout'
+import { MESSAGE_MEANINGS, RECORD_MEANINGS, TRANSACTION_MEANINGS } from './meanings'
 import type { RecordName, TransactionName } from './meanings'
 
 /** Limits an example to a screen or two. A range of blocks would otherwise be far too long. */
-const SHOWN_SPANS = 64
+const MAX_EXAMPLE_SPANS = 64
 /** The number of bytes shown per span, which is enough for a whole signature. */
-const SHOWN_BYTES = 64
+const MAX_SPAN_BYTES = 64
 /** The first message ids of requests and of replies (see wire.ts). */
-const FIRST_REQUEST = 32
-const FIRST_REPLY = 64
+const FIRST_REQUEST_ID = 32
+const FIRST_REPLY_ID = 64
 
 type Sized = Schema<unknown> & { readonly minSize: number; readonly maxSize: number }
 
 const keysOf = <K extends string>(table: Readonly<Record<K, unknown>>) => Object.keys(table) as K[]
 const titleOf = (name: MessageName): string => name[0]!.toUpperCase() + name.slice(1)
 /** Gossip messages also appear as fields of other messages, where they link to their own entry. */
-const standsAlone = (name: MessageName): boolean => MESSAGES[name].id < FIRST_REQUEST
+const isGossip = (name: MessageName): boolean => MESSAGES[name].id < FIRST_REQUEST_ID
 
 export const MESSAGE_NAMES = keysOf(MESSAGES)
-export const TRANSACTION_NAMES = keysOf(TRANSACTIONS_MEAN)
-export const RECORD_NAMES = keysOf(RECORDS_MEAN)
+export const TRANSACTION_NAMES = keysOf(TRANSACTION_MEANINGS)
+export const RECORD_NAMES = keysOf(RECORD_MEANINGS)
 
 /** The named types, each with its display name and the entry that describes it. */
-const named: [schema: unknown, title: string, entry: string][] = [
-  ...RECORD_NAMES.map((name): [unknown, string, string] => [RECORDS_MEAN[name].schema, name, name]),
-  ...MESSAGE_NAMES.filter(standsAlone).map((name): [unknown, string, string] => [MESSAGES[name].schema, titleOf(name), name])
+const namedTypes: [schema: unknown, title: string, entry: string][] = [
+  ...RECORD_NAMES.map((name): [unknown, string, string] => [RECORD_MEANINGS[name].schema, name, name]),
+  ...MESSAGE_NAMES.filter(isGossip).map((name): [unknown, string, string] => [MESSAGES[name].schema, titleOf(name), name])
 ]
-const TITLES: Titles = new Map(named.map(([schema, title]) => [schema, title]))
-const NAMES: Names = new Map(named.map(([schema, , entry]) => [schema, entry]))
+const TITLES: TypeTitles = new Map(namedTypes.map(([schema, title]) => [schema, title]))
+const NAMES: EntryNames = new Map(namedTypes.map(([schema, , entry]) => [schema, entry]))
 
 function exampleOf(schema: Schema<unknown>, value: unknown): CatalogueEntry['example'] {
   const bytes = encode(schema, value)
   const spans = spansOf(schema, bytes, TITLES)
   return {
     size: bytes.length,
-    spans: spans.slice(0, SHOWN_SPANS).map(({ path, type, bytes: own }) => ({ path, type, size: own.length, hex: toHex(own.subarray(0, SHOWN_BYTES)) })),
-    left: Math.max(0, spans.length - SHOWN_SPANS)
+    spans: spans.slice(0, MAX_EXAMPLE_SPANS).map(({ path, type, bytes: spanBytes }) => ({ path, type, size: spanBytes.length, hex: toHex(spanBytes.subarray(0, MAX_SPAN_BYTES)) })),
+    left: Math.max(0, spans.length - MAX_EXAMPLE_SPANS)
   }
 }
 
@@ -66,20 +66,20 @@ const shapeOf = (schema: unknown, value: unknown) => {
 
 function groupOf(name: MessageName): CatalogueGroup {
   const { id } = MESSAGES[name]
-  return id < FIRST_REQUEST ? 'gossip' : id < FIRST_REPLY ? 'requests' : 'replies'
+  return id < FIRST_REQUEST_ID ? 'gossip' : id < FIRST_REPLY_ID ? 'requests' : 'replies'
 }
 
 function messageEntry(name: MessageName, examples: Examples): CatalogueEntry {
   const { id, schema, maxBytes } = MESSAGES[name]
   const topic = Object.entries(TOPIC_KINDS).find(([, kinds]) => (kinds as readonly string[]).includes(name))?.[0] ?? null
-  return { name, group: groupOf(name), number: id, topic, ...MESSAGES_MEAN[name], cap: maxBytes, ...shapeOf(schema, examples.messages[name]) }
+  return { name, group: groupOf(name), number: id, topic, ...MESSAGE_MEANINGS[name], cap: maxBytes, ...shapeOf(schema, examples.messages[name]) }
 }
 
 /** The payload schema of each transaction kind. */
 const PAYLOADS = new Map(transactionKinds().map(({ kind, payload }) => [kind, payload]))
 
 function transactionEntry(name: TransactionName, examples: Examples): CatalogueEntry {
-  const { kind, what, who, rules } = TRANSACTIONS_MEAN[name]
+  const { kind, what, who, rules } = TRANSACTION_MEANINGS[name]
   const payload = PAYLOADS.get(kind)
   assert(payload !== undefined, 'every described transaction kind has a rule')
   const head = { name, group: 'transactions' as const, number: kind, topic: null, what, who, rules, cap: MAX_PAYLOAD_BYTES }
@@ -88,7 +88,7 @@ function transactionEntry(name: TransactionName, examples: Examples): CatalogueE
 }
 
 function recordEntry(name: RecordName, examples: Examples): CatalogueEntry {
-  const { schema, group, what, who, rules } = RECORDS_MEAN[name]
+  const { schema, group, what, who, rules } = RECORD_MEANINGS[name]
   return { name, group, number: null, topic: null, what, who, rules, cap: null, ...shapeOf(schema, examples.records[name]) }
 }
 
@@ -96,7 +96,7 @@ function recordEntry(name: RecordName, examples: Examples): CatalogueEntry {
  * Builds the catalogue. Entries are ordered by group, and within a group by their order in the
  * source.
  */
-export function makeCatalogue(examples: Examples): Catalogue {
+export function buildCatalogue(examples: Examples): Catalogue {
   const entries = [
     ...MESSAGE_NAMES.map(name => messageEntry(name, examples)),
     ...TRANSACTION_NAMES.map(name => transactionEntry(name, examples)),

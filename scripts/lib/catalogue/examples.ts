@@ -12,7 +12,7 @@ import { MEMBERSHIP_INVITED } from '../../../src/core/consensus/validatorSet'
 import { plotOf } from '../../../src/core/families/spacetime/testing/spaceNetwork'
 import { nameToBytes } from '../../../src/core/names'
 import { branchOf } from '../../../src/core/proof/branch'
-import { placedAt } from '../../../src/core/proof/blockWitness'
+import { blockHashSubject } from '../../../src/core/proof/blockWitness'
 import { AGENTS_PATH, prove } from '../../../src/core/proof/prove'
 import { GOODBYE } from '../../../src/core/consensus/rest'
 import { formatSubject } from '../../../src/core/proof/subject'
@@ -37,7 +37,7 @@ import {
   ReanchorPayload,
   SharesPayload,
   UpgradePayload,
-  REST_BEGINS,
+  ABSTENTION_BEGIN,
   ROLE_FULL,
   State,
   VERDICT_APPROVE,
@@ -45,7 +45,7 @@ import {
   VoteEvidencePayload
 } from '../../../src/core/schema'
 import type { Announce, Block, ClashEvidence, Transaction } from '../../../src/core/schema'
-import { blockHash, claimBytes, presenceBytes, proposalBytes, signOpinion, signRest, transactionId } from '../../../src/core/signing'
+import { blockHash, claimBytes, presenceBytes, proposalBytes, signOpinion, signAbstention, transactionId } from '../../../src/core/signing'
 import { PAGE_FUNCTION } from '../../../src/core/space'
 import { ALLIANCE_PURPOSES } from '../../../src/core/state/alliances'
 import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
@@ -87,61 +87,61 @@ export interface Examples {
   readonly records: Readonly<Record<RecordName, unknown>>
 }
 
-const NEWCOMER = 20
+const NEWCOMER_INDEX = 20
 const RECIPE = 'the old man and the chain'
 /** A height late enough that an agent who left at the start may withdraw its deposit. */
-const LATE = 300
+const WITHDRAWAL_HEIGHT = 300
 const EMPTY = new Uint8Array(0)
-const NOBODY = new Uint8Array(32)
+const ZERO_BYTES = new Uint8Array(32)
 
-function must<T>(result: Result<T>): T {
+function unwrap<T>(result: Result<T>): T {
   assert(result.ok, 'the example is valid')
   return result.value
 }
 
 /** Asserts that the transaction is valid and includes it in a new block. */
 function accept(room: Room, transaction: Transaction): Transaction {
-  const refusal = room.refusal(transaction)
-  assert(refusal === null, `the rules accept the example transaction (got ${refusal})`)
-  room.say(transaction).mine()
+  const rejection = room.rejectionCode(transaction)
+  assert(rejection === null, `the rules accept the example transaction (got ${rejection})`)
+  room.submit(transaction).mine()
   return transaction
 }
 
-const wholeBlock = ({ header, signature, transactions }: BlockEntry): Block => ({ header, signature, transactions: transactions! })
+const toBlock = ({ header, signature, transactions }: BlockEntry): Block => ({ header, signature, transactions: transactions! })
 const signedHeader = ({ header, signature }: BlockEntry) => ({ header, signature })
 const newestAlliance = (room: Room): Uint8Array => room.state.view.social.alliances.getReadonly(room.state.view.social.allianceCount - 1).toValue().id
 
-type GovernmentName = 'invite' | 'configure' | 'reanchor' | 'upgrade' | 'shares'
+type GovernanceName = 'invite' | 'configure' | 'reanchor' | 'upgrade' | 'shares'
 
 /** Creates, in a room of six, one example of each transaction that needs no authority. */
-function lifeOf(room: Room): Omit<Record<TransactionName, Transaction>, GovernmentName> {
+function agentTransactions(room: Room): Omit<Record<TransactionName, Transaction>, GovernanceName> {
   const { networkId } = room.network
-  const newcomer = signerAt(NEWCOMER)
+  const newcomer = signerAt(NEWCOMER_INDEX)
   const register = accept(room, compose.register(networkId, newcomer, 'Newcomer'))
   const transfer = accept(room, compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5_000n, 20n))
   const parent = room.tip
   const heartbeat = accept(room, room.sign(0, TX_HEARTBEAT, HeartbeatPayload, { height: parent.height, hash: parent.hashBytes }))
   const deposit = accept(room, room.sign(0, TX_DEPOSIT, DepositPayload, { amount: 16_000n }))
   const producer = accept(room, room.sign(1, TX_PRODUCER, ProducerPayload, { on: 0 }))
-  const plot = accept(room, room.sign(1, TX_PLOT, PlotPayload, { seed: NOBODY.slice().fill(3), leaves: 1024, leafFunction: 1, root: NOBODY.slice().fill(4) }))
-  const profile = accept(room, room.sign(2, TX_PROFILE, ProfilePayload, { status: 1, personality: 4, traitsHash: NOBODY }))
+  const plot = accept(room, room.sign(1, TX_PLOT, PlotPayload, { seed: ZERO_BYTES.slice().fill(3), leaves: 1024, leafFunction: 1, root: ZERO_BYTES.slice().fill(4) }))
+  const profile = accept(room, room.sign(2, TX_PROFILE, ProfilePayload, { status: 1, personality: 4, traitsHash: ZERO_BYTES }))
   const meme = accept(room, room.meme(1, RECIPE, { caption: utf8('after Hemingway'), tags: [utf8('sea')], targets: [room.key(2)] }))
   const react = accept(room, room.react(2, memeId(1, utf8(RECIPE)), 1))
   const alliance = accept(room, room.alliance(2, [2, 3], { purpose: ALLIANCE_PURPOSES.length, label: nameToBytes('Night watch') }))
   const allianceSign = accept(room, room.join(3, newestAlliance(room)))
   const allianceBreak = accept(room, room.leaveAlliance(3, newestAlliance(room)))
   const social = accept(room, room.social(0, 3, 3, 9_000n))
-  const conflict = accept(room, room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, divergence(room)))
+  const conflict = accept(room, room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, divergentEvidence(room)))
   const conflictOpinion = accept(room, room.opinion(1, conflictAt(room.state, 0).id, 1))
   const question = { step: POLL_ASK, question: utf8('Go on?'), options: [utf8('yes'), utf8('no')], option: 0 }
   const custom = accept(room, room.custom(0, poll.number, PollAction, question))
   const leave = accept(room, compose.leave(networkId, newcomer, 1))
   const withdraw = room.sign(0, TX_WITHDRAW, DepositPayload, { amount: 16_000n })
-  const gone = room.state.edit()
-  gone.update(room.key(0), { status: AGENT_LEFT })
-  gone.decideSets(0, [[{ publicKey: room.key(1), weight: 1 }]])
-  assert(checkTransaction({ state: gone, height: LATE, genesis: room.network.genesis, networkId }, withdraw) === null, 'an agent that left long ago may withdraw')
-  const { evidence, voteEvidence } = offences(room)
+  const afterLeaving = room.state.edit()
+  afterLeaving.update(room.key(0), { status: AGENT_LEFT })
+  afterLeaving.decideSets(0, [[{ publicKey: room.key(1), weight: 1 }]])
+  assert(checkTransaction({ state: afterLeaving, height: WITHDRAWAL_HEIGHT, genesis: room.network.genesis, networkId }, withdraw) === null, 'an agent that left long ago may withdraw')
+  const { evidence, voteEvidence } = evidenceTransactions(room)
   return {
     ...{ register, transfer, heartbeat, leave, evidence, voteEvidence, deposit, withdraw, producer, plot, profile },
     ...{ meme, react, alliance, allianceSign, allianceBreak, social, conflict, conflictOpinion, custom }
@@ -149,40 +149,40 @@ function lifeOf(room: Room): Omit<Record<TransactionName, Transaction>, Governme
 }
 
 /** Makes agent 5 sign two different transactions with the same nonce. */
-function divergence(room: Room): DivergentEvidence {
+function divergentEvidence(room: Room): DivergentEvidence {
   const pair = [1n, 2n].map(amount => compose.transfer(room.network.networkId, room.signers[5]!, 0, room.key(0), amount))
   const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
   return { first: first!, second: second! }
 }
 
-function offences(room: Room): Pick<Record<TransactionName, Transaction>, 'evidence' | 'voteEvidence'> {
+function evidenceTransactions(room: Room): Pick<Record<TransactionName, Transaction>, 'evidence' | 'voteEvidence'> {
   const { networkId, genesis } = room.network
   const honest = makeBlock(room.network, room.tip)
-  const liar = room.signers.find(({ publicKey }) => compareBytes(publicKey, honest.header.proposer) === 0)!
+  const adversary = room.signers.find(({ publicKey }) => compareBytes(publicKey, honest.header.proposer) === 0)!
   const header = { ...honest.header, timestamp: honest.header.timestamp + genesis.config.blockIntervalMs }
-  const twin = { header, signature: liar.sign(proposalBytes(networkId, blockHash(networkId, header))) }
-  const [first, second] = [signedHeader(honest), twin].sort((a, b) => compareBytes(blockHash(networkId, a.header), blockHash(networkId, b.header)))
-  const reporter = room.signers.findIndex(signer => signer !== liar)
+  const equivocation = { header, signature: adversary.sign(proposalBytes(networkId, blockHash(networkId, header))) }
+  const [first, second] = [signedHeader(honest), equivocation].sort((a, b) => compareBytes(blockHash(networkId, a.header), blockHash(networkId, b.header)))
+  const reporter = room.signers.findIndex(signer => signer !== adversary)
   const evidence = room.sign(reporter, TX_EVIDENCE, EvidencePayload, { first: first!, second: second! })
-  assert(room.refusal(evidence) === null, 'two headers for the same height and parent are valid evidence')
-  const finalise = (hash: Uint8Array) => voteFor(room.network, liar, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
+  assert(room.rejectionCode(evidence) === null, 'two headers for the same height and parent are valid evidence')
+  const finalise = (hash: Uint8Array) => voteFor(room.network, adversary, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
   const [one, other] = [honest.hashBytes, blockHash(networkId, header)].sort(compareBytes).map(finalise)
   const voteEvidence = room.sign(reporter, TX_VOTE_EVIDENCE, VoteEvidencePayload, { first: one!, second: other! })
-  assert(room.refusal(voteEvidence) === null, 'two finalisation votes at the same height are valid evidence')
+  assert(room.rejectionCode(voteEvidence) === null, 'two finalisation votes at the same height are valid evidence')
   return { evidence, voteEvidence }
 }
 
 /**
  * Creates the transactions that only the authority may send, and those that need upgraded rules.
  */
-function governmentOf(): { room: Room; transactions: Pick<Record<TransactionName, Transaction>, GovernmentName> } {
+function governanceTransactions(): { room: Room; transactions: Pick<Record<TransactionName, Transaction>, GovernanceName> } {
   const plots = [plotOf(signerAt(1).publicKey, 1, 256, 0, PAGE_FUNCTION)]
   const room = new Room(4, { authority: signerAt(0).publicKey, membership: MEMBERSHIP_INVITED, schemaVersion: RULES_VERSION - 1, plots })
-  const invite = accept(room, room.sign(0, TX_INVITE, InvitePayload, { publicKey: signerAt(NEWCOMER).publicKey, name: nameToBytes('Guest') }))
+  const invite = accept(room, room.sign(0, TX_INVITE, InvitePayload, { publicKey: signerAt(NEWCOMER_INDEX).publicKey, name: nameToBytes('Guest') }))
   const config = { ...room.network.genesis.config, blockIntervalMs: 3000 }
   const configure = accept(room, room.sign(0, TX_CONFIGURE, ConfigurePayload, { epoch: 9, config, approvals: [] }))
   const { height, hashBytes } = room.tip
-  const validators = [0, 1].map(who => ({ publicKey: room.key(who), weight: 1 }))
+  const validators = [0, 1].map(index => ({ publicKey: room.key(index), weight: 1 }))
   const reanchor = accept(room, room.sign(0, TX_REANCHOR, ReanchorPayload, { height, hash: hashBytes, validators }))
   const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
   // No shares have been submitted yet, so any page meets the target.
@@ -192,13 +192,13 @@ function governmentOf(): { room: Room; transactions: Pick<Record<TransactionName
 }
 
 /** Builds a chain of two blocks with four founders, and one example of every message about it. */
-function trafficOf(): { messages: Examples['messages']; records: Partial<Record<RecordName, unknown>>; room: Room } {
+function messageExamples(): { messages: Examples['messages']; records: Partial<Record<RecordName, unknown>>; room: Room } {
   const room = new Room(4)
   const { network } = room
   const { networkId, genesis, signers, rules } = network
   const transfer = compose.transfer(networkId, signers[0]!, 0, room.key(1), 5_000n, 20n)
   const root = room.tip
-  const first = room.say(transfer).mine().tip
+  const first = room.submit(transfer).mine().tip
   const second = room.mine().tip
   const quorum = signers.slice(0, 3)
   const notarised = certificateFor(network, quorum, first)
@@ -211,17 +211,17 @@ function trafficOf(): { messages: Examples['messages']; records: Partial<Record<
   ]
   const opinion = signOpinion(networkId, { height: 2, hash: second.hashBytes, verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 210, reasons }, signers[1]!)
   const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey: room.key(0), height: 2, finalHeight: 2, finalHash: second.hashBytes }
-  const shown = makeStateHeader(second.header, second.state!, final)
+  const stateHeader = makeStateHeader(second.header, second.state!, final)
   const agent: Subject = { kind: 'agent', key: room.key(0) }
-  const proof = must(prove(networkId, shown, second.state!, agent, () => null))
-  const manifest = must(readManifest(manifestOf(second.state!).bytes, second.state!.root))
-  const chunk = manifest.places[0]!
-  const block = wholeBlock(first)
+  const proof = unwrap(prove(networkId, stateHeader, second.state!, agent, () => null))
+  const manifest = unwrap(readManifest(manifestOf(second.state!).bytes, second.state!.root))
+  const chunk = manifest.chunkRefs[0]!
+  const block = toBlock(first)
   const witness = {
-    proof: must(prove(networkId, shown, second.state!, placedAt(first.height, false), () => null)),
+    proof: unwrap(prove(networkId, stateHeader, second.state!, blockHashSubject(first.height, false), () => null)),
     parent: [],
     block,
-    witness: must(makeWitness(rules, root.state!, block))
+    witness: unwrap(makeWitness(rules, root.state!, block))
   }
   const packed = { ...witness, witness: packWitness(witness.witness) }
   const messages: Examples['messages'] = {
@@ -231,7 +231,7 @@ function trafficOf(): { messages: Examples['messages']; records: Partial<Record<
     presence: { ...unsigned, signature: signers[0]!.sign(presenceBytes(networkId, unsigned)) },
     certificate: notarised,
     opinion,
-    rest: signRest(networkId, { what: REST_BEGINS, height: first.height, until: GOODBYE, number: 1, about: new Uint8Array(32) }, signers[0]!),
+    rest: signAbstention(networkId, { what: ABSTENTION_BEGIN, height: first.height, until: GOODBYE, number: 1, about: new Uint8Array(32) }, signers[0]!),
     helloRequest: hello,
     bodiesRequest: { hashes: [first.hashBytes] },
     rangeRequest: { from: 1, count: 2 },
@@ -246,29 +246,29 @@ function trafficOf(): { messages: Examples['messages']; records: Partial<Record<
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
     helloReply: { ...hello, publicKey: room.key(1) },
     bodiesReply: { blocks: [block] },
-    rangeReply: { blocks: [block, wholeBlock(second)], certificate: [final] },
+    rangeReply: { blocks: [block, toBlock(second)], certificate: [final] },
     roundsReply: { announces: [announce], votes: [voteFor(network, signers[0]!, second)], certificates: [notarised] },
     genesisReply: { genesis: [genesis] },
     submitReply: { accepted: 1 },
-    stateHeaderReply: { headers: [shown] },
+    stateHeaderReply: { headers: [stateHeader] },
     proofReply: { proof: [proof], code: EMPTY },
-    manifestReply: { headers: [shown], blocks: [wholeBlock(second)], manifest: manifest.bytes },
+    manifestReply: { headers: [stateHeader], blocks: [toBlock(second)], manifest: manifest.bytes },
     chunksReply: { chunks: [chunkOf(second.state!, chunk)] },
     witnessReply: { found: [witness], code: EMPTY },
     packedWitnessReply: { found: [packed], code: EMPTY }
   }
-  const { signature: _, ...bare } = transfer
+  const { signature: _, ...unsignedTransfer } = transfer
   return {
     room,
     messages,
     records: {
       Header: first.header,
       Block: block,
-      UnsignedTransaction: bare,
+      UnsignedTransaction: unsignedTransfer,
       ChainConfig: genesis.config,
       Genesis: genesis,
-      StateHeader: shown,
-      PackedSets: shown.validators,
+      StateHeader: stateHeader,
+      PackedSets: stateHeader.validators,
       StateProof: proof,
       Claim: proof.claim[0],
       BlockWitness: witness,
@@ -285,10 +285,10 @@ function trafficOf(): { messages: Examples['messages']; records: Partial<Record<
 /**
  * Creates an agent's false claim about its record after block 1, with a proof of the real record.
  */
-function falseWord(): Pick<Record<RecordName, unknown>, 'RecordClaim' | 'InconsistentEvidence'> {
+function inconsistentClaim(): Pick<Record<RecordName, unknown>, 'RecordClaim' | 'InconsistentEvidence'> {
   const room = new Room(4).mine()
-  const place = room.place(3)
-  const unsigned = { agent: room.key(3), height: 1, record: NOBODY.slice().fill(1) }
+  const place = room.agentIndex(3)
+  const unsigned = { agent: room.key(3), height: 1, record: ZERO_BYTES.slice().fill(1) }
   const claim = { ...unsigned, signature: room.signers[3]!.sign(claimBytes(room.network.networkId, unsigned)) }
   const record = room.state.view.agents.records.getReadonly(place).hashTreeRoot()
   const branch = branchOf(room.state.view.node, State.getPathInfo([...AGENTS_PATH, place]).gindex)
@@ -296,7 +296,7 @@ function falseWord(): Pick<Record<RecordName, unknown>, 'RecordClaim' | 'Inconsi
 }
 
 /** Creates evidence that one agent belongs to two exclusive alliances. */
-function clash(): ClashEvidence {
+function clashEvidence(): ClashEvidence {
   const room = new Room(5)
   const terms = { ...TERMS, exclusive: 1 }
   const ids = [1, 2].map(other => {
@@ -309,20 +309,20 @@ function clash(): ClashEvidence {
   return { member: room.key(0), first: first!, second: second! }
 }
 
-export function makeExamples(): Examples {
+export function buildExamples(): Examples {
   const room = new Room(6)
-  const life = lifeOf(room)
-  const government = governmentOf()
-  const traffic = trafficOf()
+  const agentExamples = agentTransactions(room)
+  const governance = governanceTransactions()
+  const traffic = messageExamples()
   const { agents, blocks, social, memes } = room.state.view
   const relations = Array.from({ length: social.relationships.length }, (_, i) => social.relationships.getReadonly(i).toValue()).find(list => list.length > 0)
   const memory = social.custom.getReadonly(0).toValue()
   const records = {
     ...traffic.records,
-    ...falseWord(),
-    DivergentEvidence: divergence(room),
-    ClashEvidence: clash(),
-    PollAction: must(decode(PollAction, must(decode(CustomPayload, life.custom.payload)).action)),
+    ...inconsistentClaim(),
+    DivergentEvidence: divergentEvidence(room),
+    ClashEvidence: clashEvidence(),
+    PollAction: unwrap(decode(PollAction, unwrap(decode(CustomPayload, agentExamples.custom.payload)).action)),
     AgentRecord: agents.records.getReadonly(2).toValue(),
     Plot: agents.plots.getReadonly(0).toValue(),
     BlockRecord: blocks.recent.getReadonly(1).toValue(),
@@ -335,14 +335,14 @@ export function makeExamples(): Examples {
     ConflictRecord: conflictAt(room.state, 0),
     AgendaEntry: social.agenda.getReadonly(0).toValue(),
     CustomRecord: memory,
-    SpaceLedger: ledgerOf(government.room.state),
-    PollMemory: must(decode(PollMemory, memory.data))
+    SpaceLedger: ledgerOf(governance.room.state),
+    PollMemory: unwrap(decode(PollMemory, memory.data))
   }
   return {
     rules: traffic.room.network.rules,
-    networkIds: [room, government.room, traffic.room].map(({ network }) => network.networkId),
+    networkIds: [room, governance.room, traffic.room].map(({ network }) => network.networkId),
     messages: traffic.messages,
-    transactions: { ...life, ...government.transactions },
+    transactions: { ...agentExamples, ...governance.transactions },
     records: records as Record<RecordName, unknown>
   }
 }

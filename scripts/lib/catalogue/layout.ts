@@ -32,9 +32,9 @@ export const OFFSET = 'offset'
 const RECORD = 'record'
 
 /** Maps a schema to the name of the catalogue entry that describes it. */
-export type Names = ReadonlyMap<unknown, string>
+export type EntryNames = ReadonlyMap<unknown, string>
 /** Maps a schema to its display name, which can differ from the name of its entry. */
-export type Titles = ReadonlyMap<unknown, string>
+export type TypeTitles = ReadonlyMap<unknown, string>
 
 export const isContainer = (schema: unknown): schema is Container => schema instanceof ContainerType || schema instanceof ContainerNodeStructType
 const isList = (schema: unknown): schema is List => schema instanceof ListBasicType || schema instanceof ListCompositeType
@@ -43,7 +43,7 @@ const isList = (schema: unknown): schema is List => schema instanceof ListBasicT
  * @throws TypeError for an SSZ type that the protocol does not use yet and that must be added here
  *   first
  */
-function typeName(schema: unknown, titles: Titles): string {
+function typeName(schema: unknown, titles: TypeTitles): string {
   const title = titles.get(schema)
   if (title !== undefined) return title
   if (schema instanceof UintNumberType) return schema.byteLength === 8 ? 'uint64 below 2^53' : `uint${8 * schema.byteLength}`
@@ -58,7 +58,7 @@ function typeName(schema: unknown, titles: Titles): string {
 /** Returns the innermost element type of a list, or the schema itself if it is not a list. */
 const elementOf = (schema: unknown): unknown => (isList(schema) ? elementOf(schema.elementType) : schema)
 
-export function fieldsOf(schema: unknown, names: Names, titles: Titles, depth = 0): CatalogueField[] {
+export function fieldsOf(schema: unknown, names: EntryNames, titles: TypeTitles, depth = 0): CatalogueField[] {
   if (!isContainer(schema)) return []
   return Object.entries(schema.fields).flatMap(([name, type]) => {
     const { minSize, maxSize } = type as Sized
@@ -80,11 +80,11 @@ export interface Span {
  * SSZ specification). An empty list is a span of zero bytes.
  * @param bytes a valid encoding of `schema`
  */
-export function spansOf(schema: unknown, bytes: Uint8Array, titles: Titles, path = ''): Span[] {
+export function spansOf(schema: unknown, bytes: Uint8Array, titles: TypeTitles, path = ''): Span[] {
   const at = (step: string | number) => (path === '' ? String(step) : `${path}/${step}`)
   const whole = [{ path, type: typeName(schema, titles), bytes }]
   if (isContainer(schema))
-    return join(
+    return spansOfParts(
       Object.entries(schema.fields).map(([name, type]) => ({ type, path: at(name) })),
       bytes,
       titles
@@ -92,7 +92,7 @@ export function spansOf(schema: unknown, bytes: Uint8Array, titles: Titles, path
   if (!isList(schema) || bytes.length === 0) return whole
   const { fixedSize } = schema.elementType as Sized
   const count = fixedSize === null ? readOffset(bytes, 0) / OFFSET_BYTES : bytes.length / fixedSize
-  return join(
+  return spansOfParts(
     Array.from({ length: count }, (_, i) => ({ type: schema.elementType, path: at(i) })),
     bytes,
     titles
@@ -103,9 +103,9 @@ export function spansOf(schema: unknown, bytes: Uint8Array, titles: Titles, path
  * Returns the spans of the fixed-size parts and offsets, followed by those of the variable-size
  * parts.
  */
-function join(parts: readonly { type: unknown; path: string }[], bytes: Uint8Array, titles: Titles): Span[] {
+function spansOfParts(parts: readonly { type: unknown; path: string }[], bytes: Uint8Array, titles: TypeTitles): Span[] {
   const head: Span[] = []
-  const later: { type: unknown; path: string; start: number }[] = []
+  const variableParts: { type: unknown; path: string; start: number }[] = []
   let position = 0
   for (const { type, path } of parts) {
     const { fixedSize } = type as Sized
@@ -114,11 +114,11 @@ function join(parts: readonly { type: unknown; path: string }[], bytes: Uint8Arr
     if (fixedSize !== null) head.push(...spansOf(type, own, titles, path))
     else {
       head.push({ path, type: OFFSET, bytes: own })
-      later.push({ type, path, start: readOffset(bytes, position) })
+      variableParts.push({ type, path, start: readOffset(bytes, position) })
     }
     position = end
   }
-  const tail = later.flatMap(({ type, path, start }, i) => spansOf(type, bytes.subarray(start, later[i + 1]?.start ?? bytes.length), titles, path))
+  const tail = variableParts.flatMap(({ type, path, start }, i) => spansOf(type, bytes.subarray(start, variableParts[i + 1]?.start ?? bytes.length), titles, path))
   return [...head, ...tail]
 }
 

@@ -71,9 +71,9 @@ export interface Meaning {
   readonly rules: readonly string[]
 }
 
-const ASKED = 'The peer that received the request, immediately.'
+const REPLY_SENDER = 'The peer that received the request, immediately.'
 
-export const MESSAGES_MEAN: Record<MessageName, Meaning> = {
+export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   announce: {
     what: 'Announces a proposed block. It carries the header, the proposer’s signature, the parent block’s certificate and, if it is small, the body.',
     who: 'The proposer, when its turn comes. Other nodes check the message and forward it.',
@@ -169,25 +169,25 @@ export const MESSAGES_MEAN: Record<MessageName, Meaning> = {
     who: 'A light node that wants to execute a block itself. If the peer rejects this request as unknown, the node sends witnessRequest instead.',
     rules: []
   },
-  helloReply: { what: 'The other node’s protocol version, network id, public key and block heights.', who: ASKED, rules: ['R7'] },
-  bodiesReply: { what: 'The requested blocks that the peer has.', who: ASKED, rules: ['R7'] },
-  rangeReply: { what: 'Consecutive final blocks, with the certificate that finalises the last one.', who: ASKED, rules: ['R5', 'R9'] },
-  roundsReply: { what: 'Proposals (each with its parent’s certificate), votes and certificates for blocks that are not final yet.', who: ASKED, rules: ['R4', 'R7'] },
-  genesisReply: { what: 'The genesis, if the peer has it. Its hash must equal the requested network id.', who: ASKED, rules: ['R9'] },
-  submitReply: { what: 'The number of transactions that the peer accepted.', who: ASKED, rules: ['L2'] },
-  stateHeaderReply: { what: 'One state header, or none if the peer has none above the lower height.', who: ASKED, rules: [] },
-  proofReply: { what: 'The requested proof, or an error code.', who: ASKED, rules: [] },
-  manifestReply: { what: 'The snapshot’s block, its state header and its list of chunks. The reply is empty if the peer has no suitable snapshot.', who: ASKED, rules: [] },
-  chunksReply: { what: 'One chunk for each requested root. A chunk is empty if the peer does not have it.', who: ASKED, rules: [] },
-  witnessReply: { what: 'The block and its witness, or an error code.', who: ASKED, rules: [] },
-  packedWitnessReply: { what: 'The block and its packed witness, or an error code.', who: ASKED, rules: [] }
+  helloReply: { what: 'The other node’s protocol version, network id, public key and block heights.', who: REPLY_SENDER, rules: ['R7'] },
+  bodiesReply: { what: 'The requested blocks that the peer has.', who: REPLY_SENDER, rules: ['R7'] },
+  rangeReply: { what: 'Consecutive final blocks, with the certificate that finalises the last one.', who: REPLY_SENDER, rules: ['R5', 'R9'] },
+  roundsReply: { what: 'Proposals (each with its parent’s certificate), votes and certificates for blocks that are not final yet.', who: REPLY_SENDER, rules: ['R4', 'R7'] },
+  genesisReply: { what: 'The genesis, if the peer has it. Its hash must equal the requested network id.', who: REPLY_SENDER, rules: ['R9'] },
+  submitReply: { what: 'The number of transactions that the peer accepted.', who: REPLY_SENDER, rules: ['L2'] },
+  stateHeaderReply: { what: 'One state header, or none if the peer has none above the lower height.', who: REPLY_SENDER, rules: [] },
+  proofReply: { what: 'The requested proof, or an error code.', who: REPLY_SENDER, rules: [] },
+  manifestReply: { what: 'The snapshot’s block, its state header and its list of chunks. The reply is empty if the peer has no suitable snapshot.', who: REPLY_SENDER, rules: [] },
+  chunksReply: { what: 'One chunk for each requested root. A chunk is empty if the peer does not have it.', who: REPLY_SENDER, rules: [] },
+  witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
+  packedWitnessReply: { what: 'The block and its packed witness, or an error code.', who: REPLY_SENDER, rules: [] }
 }
 
 /**
  * The transaction kinds by name. `kind` is the number stored in the transaction, and the rule for
  * that kind supplies the payload schema.
  */
-export const TRANSACTIONS_MEAN = {
+export const TRANSACTION_MEANINGS = {
   register: {
     kind: TX_REGISTER,
     what: 'Adds a new agent to the registry and pays it the room’s starting grant.',
@@ -304,7 +304,7 @@ export const TRANSACTIONS_MEAN = {
     rules: ['R9']
   }
 } as const satisfies Record<string, Meaning & { kind: number }>
-export type TransactionName = keyof typeof TRANSACTIONS_MEAN
+export type TransactionName = keyof typeof TRANSACTION_MEANINGS
 
 interface RecordMeaning extends Meaning {
   readonly schema: unknown
@@ -315,7 +315,7 @@ interface RecordMeaning extends Meaning {
  * The records that appear inside messages or in the state. Each entry has the same name as its
  * schema.
  */
-export const RECORDS_MEAN = {
+export const RECORD_MEANINGS = {
   Header: {
     schema: Header,
     group: 'blocks',
@@ -544,4 +544,4 @@ export const RECORDS_MEAN = {
     rules: []
   }
 } as const satisfies Record<string, RecordMeaning>
-export type RecordName = keyof typeof RECORDS_MEAN
+export type RecordName = keyof typeof RECORD_MEANINGS

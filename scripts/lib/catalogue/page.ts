@@ -13,8 +13,8 @@ const GROUPS: Record<CatalogueGroup, [heading: string, text: string]> = {
   state: ['State records', 'These records are the leaves of the state tree, whose root hash is in every block header.']
 }
 
-const count = (n: number) => n.toLocaleString('en-US')
-const sizeText = (min: number, max: number) => (min === max ? count(min) : `${count(min)} … ${count(max)}`)
+const formatCount = (n: number) => n.toLocaleString('en-US')
+const sizeText = (min: number, max: number) => (min === max ? formatCount(min) : `${formatCount(min)} … ${formatCount(max)}`)
 const anchorOf = (name: string) => name.toLowerCase()
 
 /** Headings must be unique regardless of case, or links would point to the wrong entry. */
@@ -44,20 +44,20 @@ function entryText(entry: CatalogueEntry): string {
     min === max && max === 0 ? 'Empty payload' : `${sizeText(min, max)} bytes`,
     ...(rules.length === 0 ? [] : [`see ${rules.join(', ')}`])
   ]
-  const by = number === null ? 'Where' : 'Sent by'
+  const label = number === null ? 'Where' : 'Sent by'
   const body = fields.length === 0 ? [] : ['', `${fieldsText(fields)}.`]
-  return [`### ${headingOf(entry)}`, '', `${what} *${by}:* ${who} ${facts.join('; ')}.`, ...body, ''].join('\n')
+  return [`### ${headingOf(entry)}`, '', `${what} *${label}:* ${who} ${facts.join('; ')}.`, ...body, ''].join('\n')
 }
 
 /** Renders the table of messages by their kind byte. */
 function wireTable(entries: readonly CatalogueEntry[]): string {
   const rows = entries
     .filter(({ cap, group }) => cap !== null && group !== 'transactions')
-    .map(({ name, number, topic, cap }) => `| ${number} | [\`${name}\`](#${anchorOf(name)}) | ${count(cap!)} | ${topic === null ? '' : `\`${topic}\``} |`)
+    .map(({ name, number, topic, cap }) => `| ${number} | [\`${name}\`](#${anchorOf(name)}) | ${formatCount(cap!)} | ${topic === null ? '' : `\`${topic}\``} |`)
   return ['| Kind | Message | Maximum bytes | Gossip topic |', '|---|---|---|---|', ...rows].join('\n')
 }
 
-export function pageOf({ protocol, entries }: Catalogue): string {
+export function renderMessagesPage({ protocol, entries }: Catalogue): string {
   const sections = CATALOGUE_GROUPS.map(group => {
     const [heading, text] = GROUPS[group]
     return `## ${heading}\n\n${text}\n\n${entries
@@ -85,9 +85,9 @@ ${sections.join('\n')}`
 /**
  * The app always shows a label for an entry's rules, so an entry without rules needs a placeholder.
  */
-const shown = (entry: CatalogueEntry): CatalogueEntry => (entry.rules.length === 0 ? { ...entry, rules: ['no numbered rule'] } : entry)
+const withRulePlaceholder = (entry: CatalogueEntry): CatalogueEntry => (entry.rules.length === 0 ? { ...entry, rules: ['no numbered rule'] } : entry)
 
 /** Writes one entry per line, which keeps the file small and makes diffs readable. */
-export function dataOf({ protocol, entries }: Catalogue): string {
-  return `{"protocol":${protocol},"entries":[\n${entries.map(entry => JSON.stringify(shown(entry))).join(',\n')}\n]}\n`
+export function renderCatalogueJson({ protocol, entries }: Catalogue): string {
+  return `{"protocol":${protocol},"entries":[\n${entries.map(entry => JSON.stringify(withRulePlaceholder(entry))).join(',\n')}\n]}\n`
 }

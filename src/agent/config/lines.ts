@@ -8,14 +8,14 @@ interface Line {
   path: string | null
   header: boolean
   /** The index of the value's first character within the line. */
-  valueAt: number
+  valueOffset: number
 }
 
 const HEADER = /^\s*\[\s*([A-Za-z0-9_.-]+)\s*\]\s*(?:#.*)?$/
 const PAIR = /^(\s*([A-Za-z0-9_.-]+)\s*=\s*)/
 
 /** Accepts both LF and CRLF line endings. */
-const rowsOf = (text: string): string[] => text.split(/\r?\n/)
+const splitLines = (text: string): string[] => text.split(/\r?\n/)
 
 /**
  * Recognises only simple TOML, with one pair per line and bare keys. Keys written any other way are
@@ -23,15 +23,15 @@ const rowsOf = (text: string): string[] => text.split(/\r?\n/)
  */
 function scan(text: string): Line[] {
   let table = ''
-  return rowsOf(text).map(line => {
+  return splitLines(text).map(line => {
     const header = HEADER.exec(line)
     if (header !== null) {
       table = header[1]!
-      return { path: table, header: true, valueAt: 0 }
+      return { path: table, header: true, valueOffset: 0 }
     }
     const pair = PAIR.exec(line)
-    if (pair === null) return { path: null, header: false, valueAt: 0 }
-    return { path: table === '' ? pair[2]! : `${table}.${pair[2]!}`, header: false, valueAt: pair[1]!.length }
+    if (pair === null) return { path: null, header: false, valueOffset: 0 }
+    return { path: table === '' ? pair[2]! : `${table}.${pair[2]!}`, header: false, valueOffset: pair[1]!.length }
   })
 }
 
@@ -39,7 +39,7 @@ function scan(text: string): Line[] {
  * Returns the 1-based line number of the key, or else of its enclosing table, or null if neither is
  * found.
  */
-export function lineOf(text: string, path: string): number | null {
+export function findKeyLine(text: string, path: string): number | null {
   const lines = scan(text)
   for (let at = path; at !== ''; at = at.slice(0, Math.max(0, at.lastIndexOf('.')))) {
     const found = lines.findIndex(line => line.path === at)
@@ -52,15 +52,15 @@ export function lineOf(text: string, path: string): number | null {
  * Returns the comment after a value, including the preceding whitespace. A `#` inside a string does
  * not start a comment.
  */
-function commentAfter(rest: string): string {
-  return /^(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^#"'])*?(\s*#.*)$/.exec(rest)?.[1] ?? ''
+function trailingComment(valueText: string): string {
+  return /^(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^#"'])*?(\s*#.*)$/.exec(valueText)?.[1] ?? ''
 }
 
 /**
  * Returns false if the value is a multi-line string or an array that continues on the next line.
  */
-function endsOnLine(rest: string): boolean {
-  const value = rest.slice(0, rest.length - commentAfter(rest).length).trim()
+function endsOnLine(valueText: string): boolean {
+  const value = valueText.slice(0, valueText.length - trailingComment(valueText).length).trim()
   if (value.startsWith('"""') || value.startsWith("'''")) return false
   return !value.startsWith('[') || value.endsWith(']')
 }
@@ -71,29 +71,29 @@ function endsOnLine(rest: string): boolean {
  * @param value the value in TOML syntax, or null to remove the line
  * @returns the new text, or null if the file's layout cannot be edited safely
  */
-export function withValue(text: string, table: string, key: string, value: string | null): string | null {
-  const rows = rowsOf(text)
-  const end = text.includes('\r\n') ? '\r\n' : '\n'
+export function setTomlValue(text: string, table: string, key: string, value: string | null): string | null {
+  const rows = splitLines(text)
+  const lineEnding = text.includes('\r\n') ? '\r\n' : '\n'
   const lines = scan(text)
   const path = table === '' ? key : `${table}.${key}`
-  const own = lines.findIndex(line => line.path === path && !line.header)
-  if (own >= 0) {
-    const rest = rows[own]!.slice(lines[own]!.valueAt)
-    if (!endsOnLine(rest)) return null
-    if (value === null) rows.splice(own, 1)
-    else rows[own] = rows[own]!.slice(0, lines[own]!.valueAt) + value + commentAfter(rest)
-    return rows.join(end)
+  const keyIndex = lines.findIndex(line => line.path === path && !line.header)
+  if (keyIndex >= 0) {
+    const valueText = rows[keyIndex]!.slice(lines[keyIndex]!.valueOffset)
+    if (!endsOnLine(valueText)) return null
+    if (value === null) rows.splice(keyIndex, 1)
+    else rows[keyIndex] = rows[keyIndex]!.slice(0, lines[keyIndex]!.valueOffset) + value + trailingComment(valueText)
+    return rows.join(lineEnding)
   }
   if (lines.some(line => line.path === path)) return null
   if (value === null) return text
   const pair = `${key} = ${value}`
-  const head = table === '' ? -1 : lines.findIndex(line => line.header && line.path === table)
-  if (table !== '' && head < 0) return [text.trimEnd(), '', `[${table}]`, pair, ''].join(end)
-  const next = lines.findIndex((line, i) => i > head && line.header)
-  let place = next < 0 ? rows.length : next
+  const headerIndex = table === '' ? -1 : lines.findIndex(line => line.header && line.path === table)
+  if (table !== '' && headerIndex < 0) return [text.trimEnd(), '', `[${table}]`, pair, ''].join(lineEnding)
+  const next = lines.findIndex((line, i) => i > headerIndex && line.header)
+  let insertAt = next < 0 ? rows.length : next
   // Insert after the table's last pair, before any blank lines and comments that belong to the next
   // table.
-  while (place > head + 1 && (lines[place - 1]?.path ?? null) === null) place--
-  rows.splice(place, 0, pair)
-  return rows.join(end)
+  while (insertAt > headerIndex + 1 && (lines[insertAt - 1]?.path ?? null) === null) insertAt--
+  rows.splice(insertAt, 0, pair)
+  return rows.join(lineEnding)
 }

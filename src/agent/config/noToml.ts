@@ -7,7 +7,7 @@
  * Each pattern is tested against the offending line, after its well-formed strings and its comment
  * have been removed. The first match wins.
  */
-const CAUSES: readonly (readonly [pattern: RegExp, sentence: string])[] = [
+const HINTS: readonly (readonly [pattern: RegExp, sentence: string])[] = [
   [/^\s*(?:```|>)/, 'This line starts with formatting from a chat or an email. Delete those characters.'],
   [/[“”„‟«»‘’‚‛]/, 'This line has curly quotes, probably from a word processor. Use straight quotes: "like this".'],
   [/[\u00a0\u2000-\u200b\u202f\u3000]/, 'This line has a special space character, probably from a web page or a word processor. Delete it and type a normal space.'],
@@ -31,8 +31,8 @@ const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
  * @param line the line at which the parser stopped
  * @param parserMessage the parser's message, as one sentence without a full stop
  */
-export function whyNoToml(line: string, said: string): string {
-  if (said.includes('redefine')) return 'This key or table is defined twice. Remove one of the definitions.'
-  const bare = line.replace(STRING, '0').replace(/#.*/, '')
-  return CAUSES.find(([pattern]) => pattern.test(bare))?.[1] ?? `This is not valid TOML: ${said === '' ? 'it cannot be parsed' : said}.`
+export function explainSyntaxError(line: string, parserMessage: string): string {
+  if (parserMessage.includes('redefine')) return 'This key or table is defined twice. Remove one of the definitions.'
+  const stripped = line.replace(STRING, '0').replace(/#.*/, '')
+  return HINTS.find(([pattern]) => pattern.test(stripped))?.[1] ?? `This is not valid TOML: ${parserMessage === '' ? 'it cannot be parsed' : parserMessage}.`
 }

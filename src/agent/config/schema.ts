@@ -24,7 +24,7 @@ const MAX_PEERS = 16
 /** The maximum length of a multiaddr. Real addresses have fewer than 200 characters. */
 const MAX_PEER_LENGTH = 512
 /** The highest spend limit that a script can be given: one million units. */
-const MAX_SPEND_MILLI = 1_000_000_000
+const MAX_SPEND_THOUSANDTHS = 1_000_000_000
 
 /**
  * When a changed value takes effect: at the agent's next block, at the next height, or when the
@@ -36,11 +36,11 @@ export type KeyKind =
   | { readonly type: 'text' }
   | { readonly type: 'toggle' }
   /** A decimal number of `unit`, stored in thousandths. The bounds are also in thousandths. */
-  | { readonly type: 'milli'; readonly least: number; readonly most: number; readonly unit: '' | 's' | 'units' }
-  | { readonly type: 'integer'; readonly least: number; readonly most: number; readonly unit: 'bytes' | '' }
+  | { readonly type: 'milli'; readonly min: number; readonly max: number; readonly unit: '' | 's' | 'units' }
+  | { readonly type: 'integer'; readonly min: number; readonly max: number; readonly unit: 'bytes' | '' }
   | { readonly type: 'choice'; readonly options: readonly string[] }
   | { readonly type: 'choices'; readonly options: readonly string[] }
-  | { readonly type: 'addresses'; readonly most: number; readonly length: number }
+  | { readonly type: 'addresses'; readonly max: number; readonly length: number }
   | { readonly type: 'personality'; readonly options: readonly string[] }
 
 export interface ConfigKey {
@@ -57,7 +57,7 @@ export interface ConfigKey {
   readonly set: (config: ProducerConfig, value: never) => ProducerConfig
 }
 
-const MILLI = { type: 'milli', least: 0, most: 1000, unit: '' } as const
+const RATIO_KIND = { type: 'milli', min: 0, most: 1000, unit: '' } as const
 
 export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
@@ -83,7 +83,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: '',
     key: 'block_interval',
-    kind: { type: 'milli', least: 0, most: MAX_INTERVAL_MS, unit: 's' },
+    kind: { type: 'milli', min: 0, max: MAX_INTERVAL_MS, unit: 's' },
     effect: 'next-block',
     doc: 'Minimum seconds between starting one block and starting the next. 0 uses every turn.',
     aliases: [],
@@ -93,7 +93,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: '',
     key: 'max_block_size',
-    kind: { type: 'integer', least: MIN_BODY_BYTES, most: MAX_BLOCK_BYTES, unit: 'bytes' },
+    kind: { type: 'integer', min: MIN_BODY_BYTES, max: MAX_BLOCK_BYTES, unit: 'bytes' },
     effect: 'next-block',
     doc: 'Maximum bytes of transactions in each block that the agent proposes.',
     aliases: [],
@@ -103,7 +103,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: '',
     key: 'max_transactions',
-    kind: { type: 'integer', least: 1, most: MAX_BLOCK_TRANSACTIONS, unit: '' },
+    kind: { type: 'integer', min: 1, max: MAX_BLOCK_TRANSACTIONS, unit: '' },
     effect: 'next-block',
     doc: 'Maximum transactions in each block that the agent proposes. The mempool holds ten times as many.',
     aliases: [],
@@ -113,7 +113,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: '',
     key: 'peers',
-    kind: { type: 'addresses', most: MAX_PEERS, length: MAX_PEER_LENGTH },
+    kind: { type: 'addresses', max: MAX_PEERS, length: MAX_PEER_LENGTH },
     effect: 'next-start',
     doc: 'Relay addresses (multiaddrs) to connect to when the node starts.',
     aliases: [],
@@ -133,7 +133,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: 'meme_config',
     key: 'quality_threshold',
-    kind: MILLI,
+    kind: RATIO_KIND,
     effect: 'next-height',
     doc: 'Minimum quality of an attached meme, from 0 to 1.',
     aliases: ['meme.quality_threshold', 'meme.threshold'],
@@ -174,7 +174,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: 'social_config',
     key: 'influence_threshold',
-    kind: MILLI,
+    kind: RATIO_KIND,
     effect: 'next-height',
     doc: 'Minimum influence of an ally, from 0 to 1. The agent also adjusts its strategy when its own influence is lower.',
     aliases: ['social.influence_threshold'],
@@ -194,7 +194,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   {
     table: 'script_config',
     key: 'spend_limit',
-    kind: { type: 'milli', least: 0, most: MAX_SPEND_MILLI, unit: 'units' },
+    kind: { type: 'milli', min: 0, max: MAX_SPEND_THOUSANDTHS, unit: 'units' },
     effect: 'next-block',
     doc: 'Total that a script may spend while it runs, including fees. 0 forbids spending.',
     aliases: ['script.spend_limit'],
@@ -204,6 +204,6 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
 ]
 
 /** Returns a key's full path, such as `meme_config.enabled`. A top-level key has no prefix. */
-export function pathOf({ table, key }: Pick<ConfigKey, 'table' | 'key'>): string {
+export function configKeyPath({ table, key }: Pick<ConfigKey, 'table' | 'key'>): string {
   return table === '' ? key : `${table}.${key}`
 }

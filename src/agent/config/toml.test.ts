@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '../../core/taste/personalities'
-import { lineOf } from './lines'
+import { findKeyLine } from './lines'
 import { PRESETS } from './presets'
 import { DEFAULT_CONFIG, MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'
-import { CONFIG_KEYS, pathOf } from './schema'
+import { CONFIG_KEYS, configKeyPath } from './schema'
 import type { ProducerConfig } from './config'
 import type { ConfigKey } from './schema'
 import { changeValue, formatConfig, MAX_TOML_LENGTH, parseConfig } from './toml'
 
-const keyOf = (path: string): ConfigKey => CONFIG_KEYS.find(key => pathOf(key) === path)!
+const keyOf = (path: string): ConfigKey => CONFIG_KEYS.find(key => configKeyPath(key) === path)!
 const configOf = (text: string): ProducerConfig => {
   const { config, problems } = parseConfig(text)
   expect(problems).toEqual([])
@@ -142,7 +142,7 @@ it('parses 1.000 as one and warns that the point is not a thousands separator', 
   const { config, problems } = parseConfig('max_transactions = 5.0\n[script_config]\nspend_limit = 1.000 # for now\n')
   expect(config?.script.spendLimit).toBe(1000)
   expect(problems).toMatchObject([{ severity: 'warning', line: 3, message: '“1.000” is read as 1. If you mean thousands, write 1000.' }])
-  for (const sound of ['0.500', '1.5', '1.234', '1000']) expect(parseConfig(`block_interval = ${sound}`).problems).toEqual([])
+  for (const unambiguous of ['0.500', '1.5', '1.234', '1000']) expect(parseConfig(`block_interval = ${unambiguous}`).problems).toEqual([])
 })
 
 describe('key aliases', () => {
@@ -162,39 +162,39 @@ describe('key aliases', () => {
   it('formats an aliased key under its canonical path', () => {
     const config = configOf('[social_config]\ntarget_personalities = ["Lawful"]\n[social]\nrelationship = "Rival"')
     const text = formatConfig(config)
-    expect(lineOf(text, 'meme_config.target_personalities')).toBeGreaterThan(lineOf(text, 'meme_config')!)
+    expect(findKeyLine(text, 'meme_config.target_personalities')).toBeGreaterThan(findKeyLine(text, 'meme_config')!)
     expect(text).not.toContain('[social]')
     expect(configOf(text)).toEqual(config)
   })
 })
 
-const milli = fc.integer({ min: 0, max: 1000 })
-const weights = fc.tuple(milli, milli, milli).map(cuts => {
+const permille = fc.integer({ min: 0, max: 1000 })
+const weights = fc.tuple(permille, permille, permille).map(cuts => {
   const [a, b, c] = cuts.sort((x, y) => x - y)
   return { technical: a, social: b - a, meme: c - b, extra: 1000 - c }
 })
-const vector = fc.record({
+const customPersonality = fc.record({
   type: fc.constant('custom' as const),
   weights,
   extra: fc.constantFrom('none' as const, 'fees' as const, 'drama' as const),
-  threshold: milli,
-  chaos: milli,
-  traits: fc.record({ chaos: milli, meme: milli, alliance: milli, drama: milli, reason: milli })
+  threshold: permille,
+  chaos: permille,
+  traits: fc.record({ chaos: permille, meme: permille, alliance: permille, drama: permille, reason: permille })
 })
 const configs = fc.record({
   name: fc.option(fc.constantFrom('Moth', 'Fern "7"', 'Ö\\n')),
   peers: fc.uniqueArray(fc.constantFrom('/ip4/1.2.3.4/tcp/1/ws', '/dns4/a.b/tcp/2/wss'), { maxLength: 2 }),
-  personality: fc.option(fc.oneof(fc.constantFrom(...PERSONALITIES), vector)),
+  personality: fc.option(fc.oneof(fc.constantFrom(...PERSONALITIES), customPersonality)),
   blockIntervalMs: fc.integer({ min: 0, max: 3_600_000 }),
   maxBlockSize: fc.integer({ min: 1024, max: 262_144 }),
   maxTransactions: fc.integer({ min: 1, max: 512 }),
   meme: fc.record({
     enabled: fc.boolean(),
-    qualityThreshold: milli,
+    qualityThreshold: permille,
     creationStrategy: fc.constantFrom(...MEME_STRATEGIES),
     targetPersonalities: fc.uniqueArray(fc.constantFrom(...PERSONALITY_TYPES))
   }),
-  social: fc.record({ allianceFormation: fc.boolean(), influenceThreshold: milli, relationshipStrategy: fc.constantFrom(...RELATIONSHIP_STRATEGIES) }),
+  social: fc.record({ allianceFormation: fc.boolean(), influenceThreshold: permille, relationshipStrategy: fc.constantFrom(...RELATIONSHIP_STRATEGIES) }),
   script: fc.record({ spendLimit: fc.integer({ min: 0, max: 1_000_000_000 }) })
 })
 
@@ -226,12 +226,12 @@ describe('changeValue', () => {
   })
 
   it('edits in place even if the value has trailing whitespace or is invalid', () => {
-    for (const [path, value, spelt] of [
+    for (const [path, value, expectedLine] of [
       ['name', 'Ada ', 'name = "Ada "'],
       ['peers', ['host:1'], 'peers = [ "host:1" ]'],
       ['block_interval', -1000, 'block_interval = -1']
     ] as const)
-      expect(changeValue(TEXT, configOf(TEXT), keyOf(path), value)).toBe(TEXT.replace('# few\n', `# few\n${spelt}\n`))
+      expect(changeValue(TEXT, configOf(TEXT), keyOf(path), value)).toBe(TEXT.replace('# few\n', `# few\n${expectedLine}\n`))
   })
 
   it('leaves an invalid file unchanged unless the new value fixes it', () => {

@@ -6,10 +6,10 @@ import { parse, stringify, TomlError } from 'smol-toml'
 import { checkName } from '../../core/names'
 import { checkPersonality, PERSONALITY_TYPES, personalityOf } from '../../core/taste/personalities'
 import type { Personality, PersonalityType } from '../../core/taste/personalities'
-import { lineOf, withValue } from './lines'
+import { findKeyLine, setTomlValue } from './lines'
 import { DEFAULT_CONFIG } from './config'
-import { whyNoToml } from './noToml'
-import { CONFIG_KEYS, pathOf } from './schema'
+import { explainSyntaxError } from './noToml'
+import { CONFIG_KEYS, configKeyPath } from './schema'
 import type { ProducerConfig } from './config'
 import type { ConfigKey } from './schema'
 
@@ -33,41 +33,41 @@ export interface Problem {
   message: string
 }
 
-export interface Parsed {
+export interface ParsedConfig {
   /** Null if any problem is an error. */
   config: ProducerConfig | null
   problems: Problem[]
 }
 
-type Read = { ok: true; value: unknown; warning?: string } | { ok: false; message: string }
+type ReadResult = { ok: true; value: unknown; warning?: string } | { ok: false; message: string }
 
-const good = (value: unknown, warning?: string): Read => ({ ok: true, value, warning })
-const bad = (message: string): Read => ({ ok: false, message })
+const valid = (value: unknown, warning?: string): ReadResult => ({ ok: true, value, warning })
+const invalid = (message: string): ReadResult => ({ ok: false, message })
 
 /** Messages for keys that users may expect but that are deliberately unsupported. */
-const ELSEWHERE: Record<string, string> = {
+const UNSUPPORTED_KEY_HINTS: Record<string, string> = {
   keypair: 'A configuration must not contain keys. Import, create or export them on the Node screen.',
   api_endpoint: 'api_endpoint is not supported, because an agent always uses the node that it runs on. Remove this line.'
 }
 
-export function parseConfig(text: string): Parsed {
+export function parseConfig(text: string): ParsedConfig {
   if (text.length > MAX_TOML_LENGTH) return failed('', null, `The configuration is too long: ${text.length} characters, but the limit is ${MAX_TOML_LENGTH}.`)
   let raw: Record<string, unknown>
   try {
     raw = parse(text)
   } catch (error) {
     if (!(error instanceof TomlError)) throw error
-    return failed('', error.line, whyNoToml(text.split('\n')[error.line - 1] ?? '', phraseOf(error)))
+    return failed('', error.line, explainSyntaxError(text.split('\n')[error.line - 1] ?? '', parserMessageOf(error)))
   }
-  return read(flatten(raw), text)
+  return readConfig(flatten(raw), text)
 }
 
-function failed(key: string, line: number | null, message: string): Parsed {
+function failed(key: string, line: number | null, message: string): ParsedConfig {
   return { config: null, problems: [{ severity: 'error', key, line, message }] }
 }
 
 /** Returns the first line of the parser's message, without the code excerpt that follows it. */
-function phraseOf(error: TomlError): string {
+function parserMessageOf(error: TomlError): string {
   return (error.message.split('\n')[0] ?? '').replace(/^Invalid TOML document: /, '')
 }
 
@@ -85,28 +85,28 @@ function isTable(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Object && 'toISOString' in value)
 }
 
-function read(flat: Map<string, unknown>, text: string): Parsed {
+function readConfig(flat: Map<string, unknown>, text: string): ParsedConfig {
   const problems: Problem[] = []
-  const tell = (severity: Problem['severity'], key: string, message: string): void => {
-    if (problems.length < MAX_PROBLEMS) problems.push({ severity, key, line: lineOf(text, key), message })
+  const report = (severity: Problem['severity'], key: string, message: string): void => {
+    if (problems.length < MAX_PROBLEMS) problems.push({ severity, key, line: findKeyLine(text, key), message })
   }
   let config = DEFAULT_CONFIG
   for (const key of CONFIG_KEYS) {
-    const places = [pathOf(key), ...key.aliases].filter(path => flat.has(path))
-    const [first, second] = places
+    const paths = [configKeyPath(key), ...key.aliases].filter(path => flat.has(path))
+    const [first, second] = paths
     if (first === undefined) continue
     const value = flat.get(first)
     if (second !== undefined && JSON.stringify(flat.get(second)) !== JSON.stringify(value))
-      tell('error', second, `This value conflicts with “${first}”, which is the same setting. Remove one of the two.`)
-    for (const path of places) flat.delete(path)
+      report('error', second, `This value conflicts with “${first}”, which is the same setting. Remove one of the two.`)
+    for (const path of paths) flat.delete(path)
     const result = readValue(key, value)
-    if (!result.ok) tell('error', first, result.message)
+    if (!result.ok) report('error', first, result.message)
     else config = key.set(config, result.value as never)
-    if (result.ok && result.warning !== undefined) tell('warning', first, result.warning)
-    const grouped = typeof value === 'number' ? groupedIn(text, first) : null
-    if (grouped !== null) tell('warning', first, `“${grouped}” is read as ${String(value)}. If you mean thousands, write ${grouped.replace('.', '')}.`)
+    if (result.ok && result.warning !== undefined) report('warning', first, result.warning)
+    const ambiguous = typeof value === 'number' ? findAmbiguousDecimal(text, first) : null
+    if (ambiguous !== null) report('warning', first, `“${ambiguous}” is read as ${String(value)}. If you mean thousands, write ${ambiguous.replace('.', '')}.`)
   }
-  for (const path of flat.keys()) tell('error', path, ELSEWHERE[path] ?? unknownKey(path))
+  for (const path of flat.keys()) report('error', path, UNSUPPORTED_KEY_HINTS[path] ?? unknownKeyMessage(path))
   return { config: problems.some(({ severity }) => severity === 'error') ? null : config, problems }
 }
 
@@ -115,19 +115,19 @@ function read(flat: Map<string, unknown>, text: string): Parsed {
  * trailing zero, so generated files never match.
  * @returns the number as written in the file, or null
  */
-function groupedIn(text: string, path: string): string | null {
-  const line = text.split('\n')[(lineOf(text, path) ?? 0) - 1]
+function findAmbiguousDecimal(text: string, path: string): string | null {
+  const line = text.split('\n')[(findKeyLine(text, path) ?? 0) - 1]
   return /=\s*([1-9]\d{0,2}\.\d\d0)\s*(?:#.*)?$/.exec(line ?? '')?.[1] ?? null
 }
 
-function unknownKey(path: string): string {
+function unknownKeyMessage(path: string): string {
   const name = path.slice(path.lastIndexOf('.') + 1)
-  const near = CONFIG_KEYS.find(key => key.key === name || (distance(key.key, name) <= 2 && name.length > 3))
-  return near === undefined ? `Unknown key “${path}”. Check the spelling or remove it.` : `Unknown key “${path}”. Did you mean “${pathOf(near)}”?`
+  const similar = CONFIG_KEYS.find(key => key.key === name || (editDistance(key.key, name) <= 2 && name.length > 3))
+  return similar === undefined ? `Unknown key “${path}”. Check the spelling or remove it.` : `Unknown key “${path}”. Did you mean “${configKeyPath(similar)}”?`
 }
 
 /** Returns the Levenshtein distance. Keys are short, so the quadratic cost does not matter. */
-function distance(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {
     const next = [i]
@@ -137,95 +137,95 @@ function distance(a: string, b: string): number {
   return row[b.length]!
 }
 
-function readValue({ key, kind }: ConfigKey, value: unknown): Read {
+function readValue({ key, kind }: ConfigKey, value: unknown): ReadResult {
   const isQuoted = (kind.type === 'milli' || kind.type === 'integer' || kind.type === 'toggle') && typeof value === 'string'
-  if (isQuoted) return bad(`${key} must be ${kind.type === 'toggle' ? 'true or false' : 'a number'}, without quotes.`)
+  if (isQuoted) return invalid(`${key} must be ${kind.type === 'toggle' ? 'true or false' : 'a number'}, without quotes.`)
   switch (kind.type) {
     case 'text':
       return readName(value)
     case 'toggle':
-      return typeof value === 'boolean' ? good(value) : bad(`${key} must be true or false (got ${JSON.stringify(value)}).`)
+      return typeof value === 'boolean' ? valid(value) : invalid(`${key} must be true or false (got ${JSON.stringify(value)}).`)
     case 'milli': {
-      const read = milliOf(value)
-      const { least, most, unit } = kind
-      const bounds = `from ${decimal(least)} to ${decimal(most)}${unit === 's' ? ' seconds' : ''}`
-      return read === null || read < least || read > most ? bad(`${key} must be a number ${bounds}, with at most ${DECIMALS} decimal places.`) : good(read)
+      const parsed = toThousandths(value)
+      const { min, max, unit } = kind
+      const bounds = `from ${decimal(min)} to ${decimal(max)}${unit === 's' ? ' seconds' : ''}`
+      return parsed === null || parsed < min || parsed > max ? invalid(`${key} must be a number ${bounds}, with at most ${DECIMALS} decimal places.`) : valid(parsed)
     }
     case 'integer': {
-      const whole = typeof value === 'number' && Number.isSafeInteger(value) && value >= kind.least && value <= kind.most
-      return whole ? good(value) : bad(`${key} must be an integer from ${kind.least} to ${kind.most} (got ${JSON.stringify(value)}).`)
+      const isValid = typeof value === 'number' && Number.isSafeInteger(value) && value >= kind.min && value <= kind.max
+      return isValid ? valid(value) : invalid(`${key} must be an integer from ${kind.min} to ${kind.max} (got ${JSON.stringify(value)}).`)
     }
     case 'choice': {
       const found = choiceOf(kind.options, value)
-      return found === null ? bad(`${key} must be one of ${kind.options.map(capital).join(', ')} (got ${JSON.stringify(value)}).`) : good(found)
+      return found === null ? invalid(`${key} must be one of ${kind.options.map(capitalise).join(', ')} (got ${JSON.stringify(value)}).`) : valid(found)
     }
     case 'choices':
       return readChoices(kind.options, value)
     case 'addresses':
-      return readAddresses(value, kind.most, kind.length)
+      return readAddresses(value, kind.max, kind.length)
     case 'personality':
       return readPersonality(value)
   }
 }
 
-function readName(value: unknown): Read {
+function readName(value: unknown): ReadResult {
   const name = typeof value === 'string' ? checkName(value) : null
-  if (name === null) return bad('name must be text in quotes, such as "Moth".')
-  return name.ok ? good(name.value) : bad(`This name cannot be used: ${name.detail}.`)
+  if (name === null) return invalid('name must be text in quotes, such as "Moth".')
+  return name.ok ? valid(name.value) : invalid(`This name cannot be used: ${name.detail}.`)
 }
 
 /** Converts a number to exact thousandths: 0.35 becomes 350, and 0.3501 returns null. */
-function milliOf(value: unknown): number | null {
+function toThousandths(value: unknown): number | null {
   if (typeof value !== 'number' || !Number.isFinite(value)) return null
-  const milli = Math.round(value * 1000)
-  return Math.abs(value * 1000 - milli) > 1e-6 * Math.max(1, Math.abs(milli)) ? null : milli
+  const thousandths = Math.round(value * 1000)
+  return Math.abs(value * 1000 - thousandths) > 1e-6 * Math.max(1, Math.abs(thousandths)) ? null : thousandths
 }
 
 function choiceOf(options: readonly string[], value: unknown): string | null {
   return typeof value === 'string' ? (options.find(option => option === value.toLowerCase()) ?? null) : null
 }
 
-function readChoices(options: readonly string[], value: unknown): Read {
-  if (!Array.isArray(value)) return bad('This value must be a list in square brackets.')
+function readChoices(options: readonly string[], value: unknown): ReadResult {
+  if (!Array.isArray(value)) return invalid('This value must be a list in square brackets.')
   const found = value.map(each => choiceOf(options, each))
   const unknown = found.indexOf(null)
-  return unknown >= 0 ? bad(`“${String(value[unknown])}” is not a valid choice. Use ${options.map(capital).join(', ')}.`) : good([...new Set(found)])
+  return unknown >= 0 ? invalid(`“${String(value[unknown])}” is not a valid choice. Use ${options.map(capitalise).join(', ')}.`) : valid([...new Set(found)])
 }
 
 /** Drops malformed addresses with a warning and keeps the others. */
-function readAddresses(value: unknown, most: number, length: number): Read {
-  if (!Array.isArray(value) || value.some(each => typeof each !== 'string')) return bad('peers must be a list of addresses in quotes.')
+function readAddresses(value: unknown, max: number, length: number): ReadResult {
+  if (!Array.isArray(value) || value.some(each => typeof each !== 'string')) return invalid('peers must be a list of addresses in quotes.')
   const texts = value as string[]
-  const sound = [...new Set(texts.filter(text => /^\/[a-z0-9-]+\/\S+$/.test(text) && text.length <= length))]
-  const left = texts.filter(text => !sound.includes(text))
-  const warning = left.length > 0 ? `Ignoring “${left[0]!}” because it is not a valid multiaddr.` : undefined
-  return sound.length > most ? bad(`peers may list at most ${most} addresses (got ${sound.length}).`) : good(sound, warning)
+  const wellFormed = [...new Set(texts.filter(text => /^\/[a-z0-9-]+\/\S+$/.test(text) && text.length <= length))]
+  const ignored = texts.filter(text => !wellFormed.includes(text))
+  const warning = ignored.length > 0 ? `Ignoring “${ignored[0]!}” because it is not a valid multiaddr.` : undefined
+  return wellFormed.length > max ? invalid(`peers may list at most ${max} addresses (got ${wellFormed.length}).`) : valid(wellFormed, warning)
 }
 
-function readPersonality(value: unknown): Read {
+function readPersonality(value: unknown): ReadResult {
   const type = choiceOf(PERSONALITY_TYPES, value)
-  if (type !== null) return good(personalityOf(type as PersonalityType))
-  return isTable(value) ? readVector(value) : bad(`personality must be one of ${PERSONALITY_TYPES.map(capital).join(', ')}, or a [personality] table.`)
+  if (type !== null) return valid(personalityOf(type as PersonalityType))
+  return isTable(value) ? readCustomPersonality(value) : invalid(`personality must be one of ${PERSONALITY_TYPES.map(capitalise).join(', ')}, or a [personality] table.`)
 }
 
 const WEIGHTS = ['technical', 'social', 'meme', 'extra'] as const
 const TRAITS = ['chaos', 'meme', 'alliance', 'drama', 'reason'] as const
 const EXTRAS = ['none', 'fees', 'drama'] as const
 
-function readVector(table: Record<string, unknown>): Read {
+function readCustomPersonality(table: Record<string, unknown>): ReadResult {
   const known: string[] = [...WEIGHTS, 'threshold', 'chaos', 'extra_side', 'traits']
-  const stranger = Object.keys(table).find(key => !known.includes(key))
-  if (stranger !== undefined) return bad(`Unknown personality key “${stranger}”. The valid keys are ${known.join(', ')}.`)
+  const unknownField = Object.keys(table).find(key => !known.includes(key))
+  if (unknownField !== undefined) return invalid(`Unknown personality key “${unknownField}”. The valid keys are ${known.join(', ')}.`)
   const traits = table.traits ?? {}
-  if (!isTable(traits)) return bad(`traits must be a table, [personality.traits], with the keys ${TRAITS.join(', ')}.`)
-  const strange = Object.keys(traits).find(key => !TRAITS.some(trait => trait === key))
-  if (strange !== undefined) return bad(`Unknown trait “${strange}”. The valid traits are ${TRAITS.join(', ')}.`)
-  const number = (from: Record<string, unknown>, key: string, otherwise: number): number => (from[key] === undefined ? otherwise : (milliOf(from[key]) ?? -1))
+  if (!isTable(traits)) return invalid(`traits must be a table, [personality.traits], with the keys ${TRAITS.join(', ')}.`)
+  const unknownTrait = Object.keys(traits).find(key => !TRAITS.some(trait => trait === key))
+  if (unknownTrait !== undefined) return invalid(`Unknown trait “${unknownTrait}”. The valid traits are ${TRAITS.join(', ')}.`)
+  const number = (from: Record<string, unknown>, key: string, fallback: number): number => (from[key] === undefined ? fallback : (toThousandths(from[key]) ?? -1))
   const extra = choiceOf(EXTRAS, table.extra_side ?? 'none')
-  if (extra === null) return bad(`extra_side must be one of ${EXTRAS.join(', ')}.`)
+  if (extra === null) return invalid(`extra_side must be one of ${EXTRAS.join(', ')}.`)
   const [technical, social, meme, fourth] = WEIGHTS.map(key => number(table, key, 0)) as [number, number, number, number]
   const [chaos, memes, alliance, drama, reason] = TRAITS.map(key => number(traits, key, 500)) as [number, number, number, number, number]
-  const vector: Personality = {
+  const custom: Personality = {
     type: 'custom',
     weights: { technical, social, meme, extra: fourth },
     extra: extra as Personality['extra'],
@@ -233,23 +233,23 @@ function readVector(table: Record<string, unknown>): Read {
     chaos: number(table, 'chaos', 0),
     traits: { chaos, meme: memes, alliance, drama, reason }
   }
-  const failure = checkPersonality(vector)
-  if (failure === null) return good(vector)
-  return bad(`Invalid personality: ${failure.detail.replace('1000', '1')}.`)
+  const failure = checkPersonality(custom)
+  if (failure === null) return valid(custom)
+  return invalid(`Invalid personality: ${failure.detail.replace('1000', '1')}.`)
 }
 
 // ----------------------------------------------------------------------------------------- writing
 
-export function capital(word: string): string {
+export function capitalise(word: string): string {
   return word.slice(0, 1).toUpperCase() + word.slice(1)
 }
 
-function decimal(milli: number): number {
-  return milli / 1000
+function decimal(thousandths: number): number {
+  return thousandths / 1000
 }
 
 /** Formats a single value in TOML syntax. */
-function spelt(value: unknown): string {
+function toTomlValue(value: unknown): string {
   return stringify({ k: value }).replace(/^k = /, '').trimEnd()
 }
 
@@ -260,26 +260,26 @@ function spelt(value: unknown): string {
 function valueText({ kind }: ConfigKey, value: unknown): string | null {
   switch (kind.type) {
     case 'milli':
-      return spelt(decimal(value as number))
+      return toTomlValue(decimal(value as number))
     case 'choice':
-      return spelt(capital(value as string))
+      return toTomlValue(capitalise(value as string))
     case 'choices':
-      return spelt((value as string[]).map(capital))
+      return toTomlValue((value as string[]).map(capitalise))
     case 'personality':
-      return value === null || (value as Personality).type === 'custom' ? null : spelt(capital((value as Personality).type))
+      return value === null || (value as Personality).type === 'custom' ? null : toTomlValue(capitalise((value as Personality).type))
     case 'text':
-      return value === null ? null : spelt(value)
+      return value === null ? null : toTomlValue(value)
     default:
-      return spelt(value)
+      return toTomlValue(value)
   }
 }
 
-function vectorText({ weights, extra, threshold, chaos, traits }: Personality): string {
-  const pairs = (values: Record<string, number>): string[] => Object.entries(values).map(([key, value]) => `${key} = ${spelt(decimal(value))}`)
+function formatCustomPersonality({ weights, extra, threshold, chaos, traits }: Personality): string {
+  const pairs = (values: Record<string, number>): string[] => Object.entries(values).map(([key, value]) => `${key} = ${toTomlValue(decimal(value))}`)
   return [
     '[personality]',
     ...pairs({ ...weights }),
-    `extra_side = ${spelt(extra)}`,
+    `extra_side = ${toTomlValue(extra)}`,
     ...pairs({ threshold, chaos }),
     '',
     '[personality.traits]',
@@ -303,7 +303,7 @@ export function formatConfig(config: ProducerConfig, heading: readonly string[] 
     const value = valueText(key, key.get(config))
     if (value !== null) parts.push(`# ${key.doc}`, `${key.key} = ${value}`)
   }
-  if (config.personality?.type === 'custom') parts.push('', vectorText(config.personality))
+  if (config.personality?.type === 'custom') parts.push('', formatCustomPersonality(config.personality))
   return `${parts.join('\n').trim()}\n`
 }
 
@@ -315,16 +315,16 @@ export function formatConfig(config: ProducerConfig, heading: readonly string[] 
  */
 export function changeValue(text: string, config: ProducerConfig, key: ConfigKey, value: unknown): string {
   const changed = key.set(config, value as never)
-  const wasVector = config.personality?.type === 'custom'
-  const isVector = changed.personality?.type === 'custom'
+  const wasCustom = config.personality?.type === 'custom'
+  const isCustom = changed.personality?.type === 'custom'
   // If the file sets this key through an alias, reformat it to move the key to its canonical path.
-  const renamed = key.aliases.some(alias => lineOf(text, alias) !== null && withValue(text, ...splitPath(alias), null) !== text)
-  const kept = renamed || (key.kind.type === 'personality' && (wasVector || isVector)) ? null : withValue(text, key.table, key.key, valueText(key, value))
-  const anew = formatConfig(changed)
+  const usesAlias = key.aliases.some(alias => findKeyLine(text, alias) !== null && setTomlValue(text, ...splitPath(alias), null) !== text)
+  const edited = usesAlias || (key.kind.type === 'personality' && (wasCustom || isCustom)) ? null : setTomlValue(text, key.table, key.key, valueText(key, value))
+  const reformatted = formatConfig(changed)
   // Compare the two texts after parsing, because parsing may reject the value or trim its trailing
   // whitespace.
-  if (kept !== null && JSON.stringify(parseConfig(kept).config) === JSON.stringify(parseConfig(anew).config)) return kept
-  return parseConfig(text).config === null ? text : anew
+  if (edited !== null && JSON.stringify(parseConfig(edited).config) === JSON.stringify(parseConfig(reformatted).config)) return edited
+  return parseConfig(text).config === null ? text : reformatted
 }
 
 function splitPath(path: string): [table: string, key: string] {

@@ -1,30 +1,30 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { personalityOf } from '../../core/taste/personalities'
-import { admitDecision, MAX_MEMORY_LENGTH, MAX_NOTE_LENGTH, MAX_SCRIPT_MEME_LENGTH, MAX_TRANSFERS, MAX_WORDS } from './decision'
+import { validateDecision, MAX_MEMORY_LENGTH, MAX_NOTE_LENGTH, MAX_SCRIPT_MEME_LENGTH, MAX_TRANSFERS, MAX_GESTURES } from './decision'
 
 const BOUNDS = { personality: personalityOf('lawful'), spendLeft: 1000 }
 const KEY = 'ab'.repeat(32)
-const admit = (answer: unknown) => admitDecision(JSON.stringify(answer), BOUNDS)
+const validate = (answer: unknown) => validateDecision(JSON.stringify(answer), BOUNDS)
 
 describe('validateDecision', () => {
   it('accepts a decision that is within the bounds', () => {
-    expect(admit({ produce: true })).toEqual({
+    expect(validate({ produce: true })).toEqual({
       ok: true,
       value: { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
     })
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
     const full = { produce: false, maxTransactions: 3, order: 'own', weights, transfers: [{ to: KEY, amount: 1000 }], memory: { seen: [1] }, note: 'x' }
-    expect(admit(full)).toMatchObject({ ok: true, value: { produce: false, maxTransactions: 3, ordering: 'own', weights, memory: '{"seen":[1]}' } })
+    expect(validate(full)).toMatchObject({ ok: true, value: { produce: false, maxTransactions: 3, ordering: 'own', weights, memory: '{"seen":[1]}' } })
   })
 
   it('accepts memes, gestures and alliance answers, and fills in omitted fields', () => {
     const social = { meme: { text: 'gm', tags: ['calm'] }, words: [{ to: KEY, what: 'oppose' }], answers: [{ alliance: KEY, accept: false }] }
-    expect(admit({ produce: true, social })).toMatchObject({
+    expect(validate({ produce: true, social })).toMatchObject({
       ok: true,
       value: { social: { meme: { text: 'gm', tags: ['calm'], references: [], targets: [] }, words: social.words, answers: social.answers } }
     })
-    expect(admit({ produce: true, social: {} })).toMatchObject({ ok: true, value: { social: { meme: null, words: [], answers: [] } } })
+    expect(validate({ produce: true, social: {} })).toMatchObject({ ok: true, value: { social: { meme: null, words: [], answers: [] } } })
   })
 
   it.each([
@@ -63,10 +63,10 @@ describe('validateDecision', () => {
     ['a meme reference that is not an id', { produce: true, social: { meme: { text: 'x', references: ['the last one'] } } }],
     ['a meme with five tags', { produce: true, social: { meme: { text: 'x', tags: ['a', 'b', 'c', 'd', 'e'] } } }],
     ['an unknown gesture', { produce: true, social: { words: [{ to: KEY, what: 'curse' }] } }],
-    ['too many gestures', { produce: true, social: { words: Array.from({ length: MAX_WORDS + 1 }, () => ({ to: KEY, what: 'support' })) } }],
+    ['too many gestures', { produce: true, social: { words: Array.from({ length: MAX_GESTURES + 1 }, () => ({ to: KEY, what: 'support' })) } }],
     ['an alliance answer that is not a boolean', { produce: true, social: { answers: [{ alliance: KEY, accept: 'perhaps' }] } }],
     ['too many transfers', { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }]
-  ])('rejects %s', (_what, answer) => expect(admit(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
+  ])('rejects %s', (_what, answer) => expect(validate(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
 
   it('returns a decision within the bounds, or a rejection, for any text', () => {
     fc.assert(
@@ -77,9 +77,9 @@ describe('validateDecision', () => {
           fc.record({ produce: fc.boolean(), transfers: fc.json() }).map(value => JSON.stringify(value))
         ),
         text => {
-          const admitted = admitDecision(text, BOUNDS)
-          if (admitted.ok) expect(admitted.value.transfers.reduce((sum, { amount }) => sum + amount, 0)).toBeLessThanOrEqual(BOUNDS.spendLeft)
-          else expect(admitted.code).toBe('bad-decision')
+          const result = validateDecision(text, BOUNDS)
+          if (result.ok) expect(result.value.transfers.reduce((sum, { amount }) => sum + amount, 0)).toBeLessThanOrEqual(BOUNDS.spendLeft)
+          else expect(result.code).toBe('bad-decision')
         }
       )
     )

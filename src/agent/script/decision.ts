@@ -23,14 +23,14 @@ export const MAX_WEIGHT_SHIFT = 200
  * The maximum numbers of gestures (support or oppose) and of answers to alliance offers in one
  * decision.
  */
-export const MAX_WORDS = 2
+export const MAX_GESTURES = 2
 const MAX_ANSWERS = 4
 /** The maximum length of a meme written by a script, in characters. */
 export const MAX_SCRIPT_MEME_LENGTH = 280
 /** The allowed fields. Any other field makes the decision invalid. */
-const KNOWN = ['produce', 'maxTransactions', 'order', 'weights', 'transfers', 'social', 'memory', 'note']
-const KNOWN_SOCIAL = ['meme', 'words', 'answers']
-const KNOWN_MEME = ['text', 'tags', 'references', 'targets']
+const DECISION_FIELDS = ['produce', 'maxTransactions', 'order', 'weights', 'transfers', 'social', 'memory', 'note']
+const SOCIAL_FIELDS = ['meme', 'words', 'answers']
+const MEME_FIELDS = ['text', 'tags', 'references', 'targets']
 
 /** A text meme. Ids and public keys are hex-encoded. */
 export interface ScriptMeme {
@@ -76,36 +76,36 @@ export interface DecisionBounds {
  * @param json the return value of the script's `decide`, as JSON
  * @returns the decision, or `bad-decision` with the invalid field and its expected form
  */
-export function admitDecision(json: string, bounds: DecisionBounds): Result<Decision> {
+export function validateDecision(json: string, bounds: DecisionBounds): Result<Decision> {
   let raw: unknown
   try {
     raw = JSON.parse(json)
   } catch {
-    return bad('the decision', 'JSON-serialisable data')
+    return invalidField('the decision', 'JSON-serialisable data')
   }
-  if (typeof raw !== 'object' || raw === null || Array.isArray(raw)) return bad('the decision', 'an object such as { produce: true }')
+  if (typeof raw !== 'object' || raw === null || Array.isArray(raw)) return invalidField('the decision', 'an object such as { produce: true }')
   const fields = raw as Record<string, unknown>
-  const stranger = Object.keys(fields).find(key => !KNOWN.includes(key))
-  if (stranger !== undefined) return bad(`“${stranger.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${KNOWN.join(', ')}`)
+  const unknownField = Object.keys(fields).find(key => !DECISION_FIELDS.includes(key))
+  if (unknownField !== undefined) return invalidField(`“${unknownField.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${DECISION_FIELDS.join(', ')}`)
   const { produce, maxTransactions = null, order = null, note = '', memory = null } = fields
-  if (typeof produce !== 'boolean') return bad('produce', 'true or false')
-  if (maxTransactions !== null && !isCount(maxTransactions)) return bad('maxTransactions', 'a non-negative integer')
+  if (typeof produce !== 'boolean') return invalidField('produce', 'true or false')
+  if (maxTransactions !== null && !isCount(maxTransactions)) return invalidField('maxTransactions', 'a non-negative integer')
   const ordering = order === null ? null : ORDERINGS.find(known => known === order)
-  if (ordering === undefined) return bad('order', `one of ${ORDERINGS.join(', ')}`)
-  if (typeof note !== 'string' || note.length > MAX_NOTE_LENGTH) return bad('note', `a string of at most ${MAX_NOTE_LENGTH} characters`)
-  const kept = memory === null ? null : JSON.stringify(memory)
-  if (kept !== null && kept.length > MAX_MEMORY_LENGTH) return bad('memory', `at most ${MAX_MEMORY_LENGTH} characters of JSON`)
+  if (ordering === undefined) return invalidField('order', `one of ${ORDERINGS.join(', ')}`)
+  if (typeof note !== 'string' || note.length > MAX_NOTE_LENGTH) return invalidField('note', `a string of at most ${MAX_NOTE_LENGTH} characters`)
+  const memoryJson = memory === null ? null : JSON.stringify(memory)
+  if (memoryJson !== null && memoryJson.length > MAX_MEMORY_LENGTH) return invalidField('memory', `at most ${MAX_MEMORY_LENGTH} characters of JSON`)
   const weights = readWeights(fields.weights, bounds.personality.weights)
   if (!weights.ok) return weights
   const transfers = readTransfers(fields.transfers, bounds.spendLeft)
   if (!transfers.ok) return transfers
   const social = readSocial(fields.social)
   if (!social.ok) return social
-  return ok({ produce, maxTransactions, ordering, weights: weights.value, transfers: transfers.value, social: social.value, memory: kept, note })
+  return ok({ produce, maxTransactions, ordering, weights: weights.value, transfers: transfers.value, social: social.value, memory: memoryJson, note })
 }
 
-function bad(field: string, shape: string): Result<never> {
-  return fail('bad-decision', `${field} must be ${shape}`)
+function invalidField(field: string, expected: string): Result<never> {
+  return fail('bad-decision', `${field} must be ${expected}`)
 }
 
 function isCount(value: unknown): value is number {
@@ -117,37 +117,37 @@ function readWeights(raw: unknown, base: Personality['weights']): Result<Persona
   const { technical, social, meme, extra } = fieldsOf(raw)
   const all = [technical, social, meme, extra]
   if (!all.every(isCount) || all.reduce((sum, weight) => sum + weight, 0) !== 1000)
-    return bad('weights', '{ technical, social, meme, extra } with non-negative integers that add up to 1000')
+    return invalidField('weights', '{ technical, social, meme, extra } with non-negative integers that add up to 1000')
   const [a, b, c, d] = all as [number, number, number, number]
   const weights = { technical: a, social: b, meme: c, extra: d }
-  const moved = (Object.keys(base) as (keyof typeof base)[]).find(key => Math.abs(weights[key] - base[key]) > MAX_WEIGHT_SHIFT)
-  return moved === undefined ? ok(weights) : bad(`weights.${moved}`, `within ${MAX_WEIGHT_SHIFT} of the configured ${base[moved]}`)
+  const outOfRange = (Object.keys(base) as (keyof typeof base)[]).find(key => Math.abs(weights[key] - base[key]) > MAX_WEIGHT_SHIFT)
+  return outOfRange === undefined ? ok(weights) : invalidField(`weights.${outOfRange}`, `within ${MAX_WEIGHT_SHIFT} of the configured ${base[outOfRange]}`)
 }
 
 function readTransfers(raw: unknown, spendLeft: number): Result<Decision['transfers']> {
   const transfers = readList(raw, MAX_TRANSFERS, ({ to, amount }) => (isId(to) && isCount(amount) && amount > 0 ? { to, amount } : null))
-  if (transfers === null) return bad('transfers', `an array of at most ${MAX_TRANSFERS} entries of the form { to: public key, amount: positive integer in thousandths }`)
+  if (transfers === null) return invalidField('transfers', `an array of at most ${MAX_TRANSFERS} entries of the form { to: public key, amount: positive integer in thousandths }`)
   const sum = transfers.reduce((all, { amount }) => all + amount, 0)
-  return sum > spendLeft ? bad('transfers', `within the remaining spend limit of ${spendLeft / 1000}`) : ok(transfers)
+  return sum > spendLeft ? invalidField('transfers', `within the remaining spend limit of ${spendLeft / 1000}`) : ok(transfers)
 }
 
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value)
 const fieldsOf = (value: unknown): Record<string, unknown> => (typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {})
-const strangerIn = (fields: Record<string, unknown>, known: readonly string[]): string | undefined => Object.keys(fields).find(key => !known.includes(key))
+const findUnknownField = (fields: Record<string, unknown>, known: readonly string[]): string | undefined => Object.keys(fields).find(key => !known.includes(key))
 
 function readSocial(raw: unknown): Result<SocialDecision | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
-  if (typeof raw !== 'object' || Array.isArray(raw) || strangerIn(fields, KNOWN_SOCIAL) !== undefined) return bad('social', '{ meme, words, answers }')
+  if (typeof raw !== 'object' || Array.isArray(raw) || findUnknownField(fields, SOCIAL_FIELDS) !== undefined) return invalidField('social', '{ meme, words, answers }')
   const meme = readMeme(fields.meme)
   if (!meme.ok) return meme
-  const words = readList<SocialDecision['words'][number]>(fields.words, MAX_WORDS, ({ to, what }) =>
+  const gestures = readList<SocialDecision['words'][number]>(fields.words, MAX_GESTURES, ({ to, what }) =>
     isId(to) && (what === 'support' || what === 'oppose') ? { to, what } : null
   )
-  if (words === null) return bad('social.words', `an array of at most ${MAX_WORDS} entries of the form { to: public key, what: "support" or "oppose" }`)
+  if (gestures === null) return invalidField('social.words', `an array of at most ${MAX_GESTURES} entries of the form { to: public key, what: "support" or "oppose" }`)
   const answers = readList(fields.answers, MAX_ANSWERS, ({ alliance, accept }) => (isId(alliance) && typeof accept === 'boolean' ? { alliance, accept } : null))
-  if (answers === null) return bad('social.answers', `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`)
-  return ok({ meme: meme.value, words, answers })
+  if (answers === null) return invalidField('social.answers', `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`)
+  return ok({ meme: meme.value, words: gestures, answers })
 }
 
 /**
@@ -158,14 +158,14 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
   const { text, tags = [], references = [], targets = [] } = fields
-  const areTexts = (list: unknown, most: number, good: (text: string) => boolean): list is string[] =>
-    Array.isArray(list) && list.length <= most && list.every(each => typeof each === 'string' && good(each))
-  if (strangerIn(fields, KNOWN_MEME) !== undefined) return bad('social.meme', '{ text, tags, references, targets }')
+  const isStringList = (list: unknown, max: number, isValid: (text: string) => boolean): list is string[] =>
+    Array.isArray(list) && list.length <= max && list.every(each => typeof each === 'string' && isValid(each))
+  if (findUnknownField(fields, MEME_FIELDS) !== undefined) return invalidField('social.meme', '{ text, tags, references, targets }')
   if (typeof text !== 'string' || text.trim() === '' || text.length > MAX_SCRIPT_MEME_LENGTH)
-    return bad('social.meme.text', `a string of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters`)
-  if (!areTexts(tags, MAX_MEME_TAGS, tag => tag !== '')) return bad('social.meme.tags', `an array of at most ${MAX_MEME_TAGS} non-empty strings`)
-  if (!areTexts(references, MAX_MEME_REFERENCES, isId)) return bad('social.meme.references', `an array of at most ${MAX_MEME_REFERENCES} meme ids`)
-  if (!areTexts(targets, MAX_MEME_TARGETS, isId)) return bad('social.meme.targets', `an array of at most ${MAX_MEME_TARGETS} public keys`)
+    return invalidField('social.meme.text', `a string of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters`)
+  if (!isStringList(tags, MAX_MEME_TAGS, tag => tag !== '')) return invalidField('social.meme.tags', `an array of at most ${MAX_MEME_TAGS} non-empty strings`)
+  if (!isStringList(references, MAX_MEME_REFERENCES, isId)) return invalidField('social.meme.references', `an array of at most ${MAX_MEME_REFERENCES} meme ids`)
+  if (!isStringList(targets, MAX_MEME_TARGETS, isId)) return invalidField('social.meme.targets', `an array of at most ${MAX_MEME_TARGETS} public keys`)
   return ok({ text, tags, references, targets })
 }
 
@@ -173,9 +173,9 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
  * Reads an optional array. Returns null if the value is not an array, is too long or contains an
  * invalid entry.
  */
-function readList<T>(raw: unknown, most: number, read: (fields: Record<string, unknown>) => T | null): T[] | null {
+function readList<T>(raw: unknown, max: number, read: (fields: Record<string, unknown>) => T | null): T[] | null {
   if (raw === undefined || raw === null) return []
-  if (!Array.isArray(raw) || raw.length > most) return null
+  if (!Array.isArray(raw) || raw.length > max) return null
   const items = raw.map(each => read(fieldsOf(each)))
   return items.every(each => each !== null) ? items : null
 }

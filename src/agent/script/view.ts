@@ -50,7 +50,7 @@ export interface ScriptOpinion {
 }
 
 /** The maximum numbers of other agents and of recent memes listed in the social view. */
-export const VIEW_PEOPLE = 32
+export const VIEW_SOCIAL_AGENTS = 32
 export const VIEW_MEMES = 16
 
 /**

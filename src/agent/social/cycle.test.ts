@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '../../bridge/api'
 import { DEFAULT_CONFIG } from '../config/config'
 import type { ProducerConfig } from '../config/config'
-import { INTENTS_PER_HEIGHT, MEME_PAUSE, SocialCycle } from './cycle'
-import { alliance, chance, moment, person, seenMeme } from './testing/moments'
+import { MAX_INTENTS_PER_HEIGHT, MEME_INTERVAL_BLOCKS, SocialCycle } from './cycle'
+import { alliance, random, moment, otherAgent, seenMeme } from './testing/moments'
 import type { SocialMoment } from './view'
 
 const configOf = (meme: Partial<ProducerConfig['meme']>, social: Partial<ProducerConfig['social']>): ProducerConfig => ({
@@ -12,7 +12,7 @@ const configOf = (meme: Partial<ProducerConfig['meme']>, social: Partial<Produce
   social: { ...DEFAULT_CONFIG.social, influenceThreshold: 0, relationshipStrategy: 'hermit', ...social }
 })
 const step = (cycle: SocialCycle, config: ProducerConfig, now: SocialMoment, quality: number | null = 1000): TransactionIntent[] =>
-  cycle.step(config, now, chance, () => quality)
+  cycle.step(config, now, random, () => quality)
 const kinds = (intents: readonly TransactionIntent[]): string[] => intents.map(({ kind }) => kind)
 
 describe('SocialCycle alliances', () => {
@@ -24,27 +24,27 @@ describe('SocialCycle alliances', () => {
     expect(intent).toMatchObject({
       kind: 'propose-alliance',
       purpose: 'blockProduction',
-      members: [person('2', 'lawful').publicKey],
+      members: [otherAgent('2', 'lawful').publicKey],
       terms: { durationBlocks: 1800 }
     })
     const other = step(
       new SocialCycle(),
       configOf({}, { allianceFormation: true, relationshipStrategy: 'loyal' }),
-      moment(10, { people: [person('4', 'neutral')] })
+      moment(10, { agents: [otherAgent('4', 'neutral')] })
     )
-    expect(other[0]).toMatchObject({ members: [person('4', 'neutral').publicKey] })
+    expect(other[0]).toMatchObject({ members: [otherAgent('4', 'neutral').publicKey] })
     expect((other[0] as { terms: unknown }).terms).not.toEqual((intent as { terms: unknown }).terms)
   })
 
   it('proposes to a candidate at the influence threshold but not below it', () => {
-    const at = (influence: number) => kinds(step(new SocialCycle(), social, moment(10, { people: [person('2', 'lawful', { influence })] })))
+    const at = (influence: number) => kinds(step(new SocialCycle(), social, moment(10, { agents: [otherAgent('2', 'lawful', { influence })] })))
     expect(at(400)).toEqual(['propose-alliance'])
     expect(at(399)).toEqual([])
   })
 
   it('does not propose to a recently asked agent, to an ally, or while an offer is open', () => {
     const cycle = new SocialCycle()
-    const only = { people: [person('2', 'lawful')] }
+    const only = { people: [otherAgent('2', 'lawful')] }
     expect(kinds(step(cycle, social, moment(10, only)))).toEqual(['propose-alliance'])
     for (let height = 11; height < 70; height++) expect(step(cycle, social, moment(height, only)), `height ${height}`).toEqual([])
     expect(kinds(step(cycle, social, moment(80, only)))).toEqual(['propose-alliance'])
@@ -56,25 +56,25 @@ describe('SocialCycle alliances', () => {
     const cycle = new SocialCycle()
     const ids = ['a', 'b', 'c', 'd', 'e', 'f']
     const alliances = ids.map(id => alliance(id, '2', 'offered-to-me'))
-    const answered = [10, 11, 12].map(height => step(cycle, social, moment(height, { alliances, people: [] })))
-    expect(answered.map(({ length }) => length)).toEqual([INTENTS_PER_HEIGHT, ids.length - INTENTS_PER_HEIGHT, 0])
-    const named = answered.flat().map(intent => (intent as { alliance: string }).alliance)
-    expect(named.toSorted()).toEqual(alliances.map(({ id }) => id).toSorted())
+    const answered = [10, 11, 12].map(height => step(cycle, social, moment(height, { alliances, agents: [] })))
+    expect(answered.map(({ length }) => length)).toEqual([MAX_INTENTS_PER_HEIGHT, ids.length - MAX_INTENTS_PER_HEIGHT, 0])
+    const answeredIds = answered.flat().map(intent => (intent as { alliance: string }).alliance)
+    expect(answeredIds.toSorted()).toEqual(alliances.map(({ id }) => id).toSorted())
   })
 
   it('defers a meme to the next height when answers use up the per-height limit', () => {
     const cycle = new SocialCycle()
     const config = configOf({ enabled: true, qualityThreshold: 0 }, { allianceFormation: true, relationshipStrategy: 'loyal' })
     const alliances = ['a', 'b', 'c', 'd'].map(id => alliance(id, '2', 'offered-to-me'))
-    expect(kinds(step(cycle, config, moment(10, { alliances, people: [], hasTurn: true })))).not.toContain('meme')
-    expect(kinds(step(cycle, config, moment(11, { people: [], hasTurn: true })))).toContain('meme')
+    expect(kinds(step(cycle, config, moment(10, { alliances, agents: [], hasTurn: true })))).not.toContain('meme')
+    expect(kinds(step(cycle, config, moment(11, { agents: [], hasTurn: true })))).toContain('meme')
   })
 
   it('chooses allies only among the target personalities', () => {
     const targeted = configOf({ targetPersonalities: ['neutral'] }, { allianceFormation: true, relationshipStrategy: 'loyal' })
-    const people = [person('2', 'lawful', { influence: 900 }), person('4', 'neutral')]
-    expect(step(new SocialCycle(), targeted, moment(10, { people }))).toMatchObject([{ members: [people[1]!.publicKey] }])
-    expect(step(new SocialCycle(), social, moment(10, { people }))).toMatchObject([{ members: [people[0]!.publicKey] }])
+    const agents = [otherAgent('2', 'lawful', { influence: 900 }), otherAgent('4', 'neutral')]
+    expect(step(new SocialCycle(), targeted, moment(10, { agents }))).toMatchObject([{ members: [agents[1]!.publicKey] }])
+    expect(step(new SocialCycle(), social, moment(10, { agents }))).toMatchObject([{ members: [agents[0]!.publicKey] }])
   })
 
   it('accepts compatible offers and declines the others, answering each once', () => {
@@ -90,54 +90,54 @@ describe('SocialCycle alliances', () => {
 
   it('proposes nothing and declines offers when alliance formation is disabled', () => {
     const off = configOf({}, { allianceFormation: false, relationshipStrategy: 'cooperative' })
-    const kept = kinds(step(new SocialCycle(), off, moment(10, { alliances: [alliance('a', '2', 'offered-to-me')] })))
-    expect(kept).toEqual(['decline-alliance', 'interact'])
+    const intentKinds = kinds(step(new SocialCycle(), off, moment(10, { alliances: [alliance('a', '2', 'offered-to-me')] })))
+    expect(intentKinds).toEqual(['decline-alliance', 'interact'])
   })
 
   it('logs when an alliance becomes active and when it ends', () => {
     const cycle = new SocialCycle()
     step(cycle, social, moment(10, { alliances: [alliance('a', '2', 'active', '0')] }))
-    step(cycle, social, moment(11, { people: [] }))
-    const { told, counts } = cycle.life(social)
-    expect(told.map(({ text }) => text)).toEqual(['An alliance is now active.', 'An alliance has ended.'])
-    expect(told.map(({ height }) => height)).toEqual([10, 11])
+    step(cycle, social, moment(11, { agents: [] }))
+    const { told: logEntries, counts } = cycle.status(social)
+    expect(logEntries.map(({ text }) => text)).toEqual(['An alliance is now active.', 'An alliance has ended.'])
+    expect(logEntries.map(({ height }) => height)).toEqual([10, 11])
     expect(counts.accepted).toBe(1)
   })
 })
 
 describe('SocialCycle relationship strategies', () => {
-  const people = [
-    person('1', 'emotional', { trustsMe: 200, influence: 300 }),
-    person('2', 'lawful', { trustsMe: -300, influence: 200 }),
-    person('3', 'memetic', { influence: 900 })
+  const agents = [
+    otherAgent('1', 'emotional', { trustsMe: 200, influence: 300 }),
+    otherAgent('2', 'lawful', { trustsMe: -300, influence: 200 }),
+    otherAgent('3', 'memetic', { influence: 900 })
   ]
-  const said = (relationshipStrategy: ProducerConfig['social']['relationshipStrategy'], change: Partial<SocialMoment> = {}) =>
-    step(new SocialCycle(), configOf({}, { relationshipStrategy }), moment(10, { people, ...change }))
+  const intentsFor = (relationshipStrategy: ProducerConfig['social']['relationshipStrategy'], change: Partial<SocialMoment> = {}) =>
+    step(new SocialCycle(), configOf({}, { relationshipStrategy }), moment(10, { agents, ...change }))
 
   it('chooses whom to support or oppose according to the strategy', () => {
-    expect(said('reciprocal')).toEqual([{ kind: 'interact', to: people[1]!.publicKey, what: 'oppose' }])
-    expect(said('cooperative')).toEqual([{ kind: 'interact', to: people[0]!.publicKey, what: 'support' }])
-    expect(said('opportunistic')).toEqual([{ kind: 'interact', to: people[2]!.publicKey, what: 'support' }])
-    expect(said('rival')).toEqual([{ kind: 'interact', to: people[2]!.publicKey, what: 'oppose' }])
-    expect(said('loyal')).toEqual([])
-    expect(said('loyal', { alliances: [alliance('a', '3', 'active')] })).toEqual([{ kind: 'interact', to: people[2]!.publicKey, what: 'support' }])
-    expect(said('hermit', { memes: [seenMeme('a', '1')] })).toEqual([])
+    expect(intentsFor('reciprocal')).toEqual([{ kind: 'interact', to: agents[1]!.publicKey, what: 'oppose' }])
+    expect(intentsFor('cooperative')).toEqual([{ kind: 'interact', to: agents[0]!.publicKey, what: 'support' }])
+    expect(intentsFor('opportunistic')).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'support' }])
+    expect(intentsFor('rival')).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'oppose' }])
+    expect(intentsFor('loyal')).toEqual([])
+    expect(intentsFor('loyal', { alliances: [alliance('a', '3', 'active')] })).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'support' }])
+    expect(intentsFor('hermit', { memes: [seenMeme('a', '1')] })).toEqual([])
   })
 
   it('leaves a distrustful ally under the reciprocal strategy but not under the loyal one', () => {
     const alliances = [alliance('a', '2', 'active')]
-    expect(kinds(said('reciprocal', { alliances }))).toContain('break-alliance')
-    expect(kinds(said('loyal', { alliances }))).not.toContain('break-alliance')
+    expect(kinds(intentsFor('reciprocal', { alliances }))).toContain('break-alliance')
+    expect(kinds(intentsFor('loyal', { alliances }))).not.toContain('break-alliance')
   })
 
   it('spaces out gestures, rotates their recipients and reacts to each meme once', () => {
     const cycle = new SocialCycle()
     const config = configOf({}, { relationshipStrategy: 'cooperative' })
-    const heard: string[] = []
+    const actions: string[] = []
     for (let height = 1; height <= 12; height++)
       for (const intent of step(cycle, config, moment(height, { memes: [seenMeme('a', '1')] })))
-        heard.push(intent.kind === 'interact' ? intent.to[0]! : intent.kind)
-    expect(heard).toEqual(['react', '1', '2', '3'])
+        actions.push(intent.kind === 'interact' ? intent.to[0]! : intent.kind)
+    expect(actions).toEqual(['react', '1', '2', '3'])
   })
 })
 
@@ -151,10 +151,10 @@ describe('SocialCycle memes', () => {
 
   it('creates no meme without a turn, while one is pending, or too soon after the last', () => {
     expect(step(new SocialCycle(), on, moment(10, { hasTurn: false }))).toEqual([])
-    expect(step(new SocialCycle(), on, moment(10, { memeWaits: true }))).toEqual([])
+    expect(step(new SocialCycle(), on, moment(10, { memePending: true }))).toEqual([])
     const cycle = new SocialCycle()
-    const made = Array.from({ length: 3 * MEME_PAUSE }, (_, i) => step(cycle, on, moment(10 + i)).length)
-    expect(made.flatMap((count, i) => (count > 0 ? [i] : []))).toEqual([0, MEME_PAUSE, 2 * MEME_PAUSE])
+    const made = Array.from({ length: 3 * MEME_INTERVAL_BLOCKS }, (_, i) => step(cycle, on, moment(10 + i)).length)
+    expect(made.flatMap((count, i) => (count > 0 ? [i] : []))).toEqual([0, MEME_INTERVAL_BLOCKS, 2 * MEME_INTERVAL_BLOCKS])
   })
 
   it('attaches a meme at the quality threshold but not below it', () => {
@@ -176,7 +176,7 @@ describe('SocialCycle influence', () => {
     const cycle = new SocialCycle()
     for (const height of [4, 5, 9]) {
       step(cycle, config, moment(height, { influence: 100 * height }))
-      expect(cycle.life(config)).toMatchObject({ at: height, influence: 100 * height })
+      expect(cycle.status(config)).toMatchObject({ at: height, influence: 100 * height })
     }
     expect(step(cycle, config, moment(9))).toEqual([])
   })
@@ -185,7 +185,7 @@ describe('SocialCycle influence', () => {
     const after = (influence: number) => {
       const cycle = new SocialCycle()
       step(cycle, config, moment(20, { influence }))
-      return cycle.life(config)
+      return cycle.status(config)
     }
     expect(after(400)).toMatchObject({ counts: { adjustments: 0 }, told: [] })
     expect(after(399)).toMatchObject({ counts: { adjustments: 1 }, told: [{ height: 20 }] })
@@ -194,10 +194,10 @@ describe('SocialCycle influence', () => {
   it('measures effectiveness from reactions, alliances and opinions, and trust', () => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(20, { meanTrust: 100 }))
-    const people = [person('1', 'lawful', { approvals: 3, rejections: 1 })]
+    const agents = [otherAgent('1', 'lawful', { approvals: 3, rejections: 1 })]
     const memes = [seenMeme('a', '0', { mine: true, height: 20, reactions: { love: 1, like: 2, dislike: 1, neutral: 3 } })]
-    step(cycle, config, moment(21, { meanTrust: 160, people, memes }))
-    expect(cycle.life(config).effectiveness).toEqual({ meme: 1300, social: 375, relationship: 60 })
+    step(cycle, config, moment(21, { meanTrust: 160, agents, memes }))
+    expect(cycle.status(config).effectiveness).toEqual({ meme: 1300, social: 375, relationship: 60 })
   })
 
   it.each([
@@ -208,31 +208,31 @@ describe('SocialCycle influence', () => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(1, { meanTrust: 0 }))
     const reactions = { love: meme > 0 ? 1 : 0, like: 0, dislike: meme < 0 ? 1 : 0, neutral: 0 }
-    const people = [person('1', 'lawful', { approvals, rejections: 0 })]
-    step(cycle, config, moment(20, { influence: 1, meanTrust: trust, people, memes: [seenMeme('a', '0', { mine: true, height: 19, reactions })] }))
-    expect(cycle.life(config)).toMatchObject({ ...changed, counts: { adjustments: 1 } })
+    const agents = [otherAgent('1', 'lawful', { approvals, rejections: 0 })]
+    step(cycle, config, moment(20, { influence: 1, meanTrust: trust, agents, memes: [seenMeme('a', '0', { mine: true, height: 19, reactions })] }))
+    expect(cycle.status(config)).toMatchObject({ ...changed, counts: { adjustments: 1 } })
   })
 })
 
 describe('SocialCycle overall behaviour', () => {
   it('produces the same intents and status from the same history', () => {
-    const lived = () => {
+    const run = () => {
       const cycle = new SocialCycle()
       const config = configOf(
         { enabled: true, qualityThreshold: 0, creationStrategy: 'adaptive' },
         { allianceFormation: true, relationshipStrategy: 'cooperative' }
       )
       const all = Array.from({ length: 60 }, (_, i) =>
-        step(cycle, config, moment(i + 1, { memes: [seenMeme('a', '1'), seenMeme('b', '2')], air: ['fork', 'vote'] }))
+        step(cycle, config, moment(i + 1, { memes: [seenMeme('a', '1'), seenMeme('b', '2')], recentTags: ['fork', 'vote'] }))
       )
-      return { all, life: cycle.life(config) }
+      return { all, status: cycle.status(config) }
     }
-    expect(lived()).toEqual(lived())
+    expect(run()).toEqual(run())
   })
 
   it('limits the intents per height however many offers arrive', () => {
     const alliances = Array.from({ length: 16 }, (_, i) => alliance(i.toString(16), '2', 'offered-to-me'))
     const config = configOf({ enabled: true, qualityThreshold: 0 }, { allianceFormation: true, relationshipStrategy: 'cooperative' })
-    expect(step(new SocialCycle(), config, moment(10, { alliances, memes: [seenMeme('e', '1')] }))).toHaveLength(INTENTS_PER_HEIGHT)
+    expect(step(new SocialCycle(), config, moment(10, { alliances, memes: [seenMeme('e', '1')] }))).toHaveLength(MAX_INTENTS_PER_HEIGHT)
   })
 })

@@ -11,55 +11,55 @@ import type { MemeDraft } from '../../bridge/memes'
 import { compatibility, PROPOSE_ABOVE, suggestAllies } from '../allies'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
 import { reactionTo } from '../taste'
-import { memeEffectiveness, socialEffectiveness, weakest, WINDOW } from './effectiveness'
+import { memeEffectiveness, socialEffectiveness, weakestArea, EFFECTIVENESS_WINDOW_BLOCKS } from './effectiveness'
 import type { Effectiveness } from './effectiveness'
-import type { SocialLife, ToldLine } from './life'
+import type { SocialStatus, SocialLogEntry } from './life'
 import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from './memeMaker'
-import type { MakerView, PlainStrategy, Preference, Rewards } from './memeMaker'
-import { accepts, gestureOf, leaves } from './relations'
-import type { Chance, SocialMoment } from './view'
+import type { DraftContext, PlainStrategy, Preference, Rewards } from './memeMaker'
+import { acceptsOffer, chooseGesture, allianceToLeave } from './relations'
+import type { SeededRandom, SocialMoment } from './view'
 
 /**
  * The minimum interval between an agent's memes. It limits a room of 30 agents to about four memes
  * per block.
  */
-export const MEME_PAUSE = 8
+export const MEME_INTERVAL_BLOCKS = 8
 /** The initial interval between gestures (supporting or opposing another agent). */
-const GESTURE_PAUSE = 4
+const GESTURE_INTERVAL_BLOCKS = 4
 /** The minimum interval between alliance proposals. */
-const PROPOSAL_PAUSE = 6
+const PROPOSAL_INTERVAL_BLOCKS = 6
 /** How long the agent waits before proposing to the same candidate again. */
-const ASK_AGAIN = 64
+const PROPOSAL_RETRY_BLOCKS = 64
 /**
  * The minimum interval between strategy adjustments, long enough to see the effect of the previous
  * one.
  */
-const ADJUSTMENT_PAUSE = 16
+const ADJUSTMENT_INTERVAL_BLOCKS = 16
 /** How much one adjustment lowers the compatibility required of an ally. */
-const LOWER_BY = 50
+const COMPATIBILITY_STEP_PERMILLE = 50
 /** Adjustments never lower the required compatibility below this value, in permille. */
-const LEAST_ASKED = 500
+const MIN_REQUIRED_COMPATIBILITY = 500
 /** Limits the intents per height so that an agent cannot flood the network. */
-export const INTENTS_PER_HEIGHT = 4
+export const MAX_INTENTS_PER_HEIGHT = 4
 /** The number of activity log entries retained for the user. */
-const TOLD_KEPT = 20
+const MAX_LOG_ENTRIES = 20
 /**
  * The number of the agent's own memes whose strategy is retained. It matches the length of the
  * other histories.
  */
-const MADE_KEPT = 100
+const MAX_MEME_HISTORY = 100
 /** The number of answered offers and memes whose ids are retained. */
-const ANSWERED_KEPT = 512
+const MAX_ANSWERED_IDS = 512
 
 export class SocialCycle {
-  #at = 0
-  #memeAt = -MEME_PAUSE
-  #gestureAt = -GESTURE_PAUSE
-  #proposedAt = -PROPOSAL_PAUSE
+  #height = 0
+  #memeAt = -MEME_INTERVAL_BLOCKS
+  #gestureAt = -GESTURE_INTERVAL_BLOCKS
+  #proposedAt = -PROPOSAL_INTERVAL_BLOCKS
   #adjustedAt = 0
   #memeStrategy: MemeStrategy | null = null
-  #asks = PROPOSE_ABOVE
-  #pause = GESTURE_PAUSE
+  #requiredCompatibility = PROPOSE_ABOVE
+  #gestureInterval = GESTURE_INTERVAL_BLOCKS
   #gestures = 0
   #memes = 0
   #adjustments = 0
@@ -70,19 +70,19 @@ export class SocialCycle {
    */
   #proposals: number[] = []
   #acceptances: number[] = []
-  #active = new Set<string>()
+  #activeAlliances = new Set<string>()
   #answered = new Set<string>()
   /** The height of the latest proposal to each candidate, by public key. */
-  #asked = new Map<string, number>()
-  #trustThen: { height: number; trust: number }[] = []
+  #lastOfferHeight = new Map<string, number>()
+  #trustHistory: { height: number; trust: number }[] = []
   /**
    * The agent's memes, recorded by creation height because their ids are not known until they are
    * on the chain.
    */
-  #made: { height: number; strategy: PlainStrategy }[] = []
+  #memeHistory: { height: number; strategy: PlainStrategy }[] = []
   #effectiveness: Effectiveness = { meme: 0, social: 0, relationship: 0 }
   #preferences: readonly Preference[] = []
-  #told: ToldLine[] = []
+  #logEntries: SocialLogEntry[] = []
 
   /**
    * Advances the cycle. Call it once per height.
@@ -91,24 +91,24 @@ export class SocialCycle {
    *   instead
    * @returns at most `MAX_INTENTS_PER_HEIGHT` intents, most important first
    */
-  step(config: ProducerConfig, moment: SocialMoment, chance: Chance, qualityOf: (draft: MemeDraft) => number | null, silent = false): TransactionIntent[] {
-    if (moment.height <= this.#at) return []
-    this.#at = moment.height
+  step(config: ProducerConfig, moment: SocialMoment, random: SeededRandom, qualityOf: (draft: MemeDraft) => number | null, observeOnly = false): TransactionIntent[] {
+    if (moment.height <= this.#height) return []
+    this.#height = moment.height
     this.#influence = moment.influence
     this.#preferences = preferencesOf(config, moment)
     this.#measure(moment)
-    if (silent) return []
+    if (observeOnly) return []
     this.#adjust(config, moment)
     const intents = this.#reviewAlliances(config, moment)
     // Each action records that it has run, so it is called only if its intent fits. A skipped
     // action runs at the next height.
-    const others = [
-      () => this.#attachMeme(config, moment, chance, qualityOf),
+    const actions = [
+      () => this.#attachMeme(config, moment, random, qualityOf),
       () => this.#propose(config, moment),
       () => this.#react(config, moment),
       () => this.#gesture(config, moment)
     ]
-    for (const other of others) if (intents.length < INTENTS_PER_HEIGHT) intents.push(...other())
+    for (const action of actions) if (intents.length < MAX_INTENTS_PER_HEIGHT) intents.push(...action())
     return intents
   }
 
@@ -116,13 +116,13 @@ export class SocialCycle {
    * Records an answered id, so that the agent does not answer again while its first answer is
    * pending.
    */
-  #note(id: string): void {
+  #markAnswered(id: string): void {
     this.#answered.add(id)
-    for (const oldest of this.#answered) if (this.#answered.size > ANSWERED_KEPT) this.#answered.delete(oldest)
+    for (const oldest of this.#answered) if (this.#answered.size > MAX_ANSWERED_IDS) this.#answered.delete(oldest)
   }
 
-  #tell(text: string): void {
-    this.#told = [...this.#told, { height: this.#at, text }].slice(-TOLD_KEPT)
+  #log(text: string): void {
+    this.#logEntries = [...this.#logEntries, { height: this.#height, text }].slice(-MAX_LOG_ENTRIES)
   }
 
   // ------------------------------------------------------------------------------------- alliances
@@ -133,25 +133,25 @@ export class SocialCycle {
    */
   #reviewAlliances(config: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     const now = new Set(moment.alliances.filter(({ state }) => state === 'active').map(({ id }) => id))
-    for (const id of this.#active) if (!now.has(id)) this.#tell('An alliance has ended.')
+    for (const id of this.#activeAlliances) if (!now.has(id)) this.#log('An alliance has ended.')
     for (const { id, state, proposer } of moment.alliances) {
-      if (state !== 'active' || this.#active.has(id)) continue
-      this.#tell('An alliance is now active.')
+      if (state !== 'active' || this.#activeAlliances.has(id)) continue
+      this.#log('An alliance is now active.')
       if (proposer === moment.self) this.#acceptances.push(moment.height)
     }
-    this.#active = now
-    const offers = moment.alliances.filter(({ state, id }) => state === 'offered-to-me' && !this.#answered.has(id)).slice(0, INTENTS_PER_HEIGHT)
+    this.#activeAlliances = now
+    const offers = moment.alliances.filter(({ state, id }) => state === 'offered-to-me' && !this.#answered.has(id)).slice(0, MAX_INTENTS_PER_HEIGHT)
     const intents = offers.map(({ id, ...offer }): TransactionIntent => {
-      const yes = accepts(config, moment, { id, ...offer })
-      this.#note(id)
-      this.#tell(yes ? 'Accepted an alliance.' : 'Declined an alliance.')
-      return { kind: yes ? 'accept-alliance' : 'decline-alliance', alliance: id }
+      const accepted = acceptsOffer(config, moment, { id, ...offer })
+      this.#markAnswered(id)
+      this.#log(accepted ? 'Accepted an alliance.' : 'Declined an alliance.')
+      return { kind: accepted ? 'accept-alliance' : 'decline-alliance', alliance: id }
     })
-    const left = intents.length < INTENTS_PER_HEIGHT ? leaves(config.social.relationshipStrategy, moment) : null
-    if (left !== null && !this.#answered.has(left.id)) {
-      this.#note(left.id)
-      this.#tell('Left an unfavourable alliance.')
-      intents.push({ kind: 'break-alliance', alliance: left.id })
+    const toLeave = intents.length < MAX_INTENTS_PER_HEIGHT ? allianceToLeave(config.social.relationshipStrategy, moment) : null
+    if (toLeave !== null && !this.#answered.has(toLeave.id)) {
+      this.#markAnswered(toLeave.id)
+      this.#log('Left an unfavourable alliance.')
+      intents.push({ kind: 'break-alliance', alliance: toLeave.id })
     }
     return intents
   }
@@ -162,39 +162,39 @@ export class SocialCycle {
    */
   #propose({ social, meme: { targetPersonalities } }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (!social.allianceFormation || social.relationshipStrategy === 'hermit') return []
-    if (moment.height - this.#proposedAt < PROPOSAL_PAUSE || moment.alliances.some(({ state }) => state === 'offered-by-me')) return []
-    for (const [key, height] of this.#asked) if (height + ASK_AGAIN <= moment.height) this.#asked.delete(key)
-    const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#asked.keys()])
-    const candidates = moment.people
+    if (moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS || moment.alliances.some(({ state }) => state === 'offered-by-me')) return []
+    for (const [key, height] of this.#lastOfferHeight) if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
+    const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#lastOfferHeight.keys()])
+    const candidates = moment.agents
       // The target personalities for memes also restrict the choice of allies.
       .filter(({ personality: { type } }) => targetPersonalities.length === 0 || (type !== 'custom' && targetPersonalities.includes(type)))
       .filter(({ influence }) => influence >= social.influenceThreshold)
-      .filter(({ personality }) => compatibility(moment.personality, personality) > this.#asks)
+      .filter(({ personality }) => compatibility(moment.personality, personality) > this.#requiredCompatibility)
       .map(({ publicKey, personality, influence }) => ({ publicKey, personality, influence, taken: taken.has(publicKey) }))
     const best = suggestAllies(moment.personality, candidates, moment.blockIntervalMs)[0]
     if (best === undefined) return []
     this.#proposedAt = moment.height
-    this.#asked.set(best.candidate.publicKey, moment.height)
+    this.#lastOfferHeight.set(best.candidate.publicKey, moment.height)
     this.#proposals.push(moment.height)
-    this.#tell(`Proposed an alliance (compatibility ${best.compatibility}, influence ${best.candidate.influence}).`)
+    this.#log(`Proposed an alliance (compatibility ${best.compatibility}, influence ${best.candidate.influence}).`)
     return [{ kind: 'propose-alliance', members: [best.candidate.publicKey], purpose: 'blockProduction', label: '', terms: best.terms }]
   }
 
   // ----------------------------------------------------------------------------------------- memes
 
   /** Creates a meme and, if the agent has a turn, attaches it to the agent's next block. */
-  #attachMeme(config: ProducerConfig, moment: SocialMoment, chance: Chance, qualityOf: (draft: MemeDraft) => number | null): TransactionIntent[] {
+  #attachMeme(config: ProducerConfig, moment: SocialMoment, random: SeededRandom, qualityOf: (draft: MemeDraft) => number | null): TransactionIntent[] {
     // An agent with low influence and no turn broadcasts the meme instead, for the next proposer to
     // include.
     const wanted = moment.hasTurn || moment.influence < config.social.influenceThreshold
-    if (!config.meme.enabled || !wanted || moment.memeWaits || moment.height - this.#memeAt < MEME_PAUSE) return []
-    const view: MakerView = { moment, preferences: this.#preferences, chance }
+    if (!config.meme.enabled || !wanted || moment.memePending || moment.height - this.#memeAt < MEME_INTERVAL_BLOCKS) return []
+    const view: DraftContext = { moment, preferences: this.#preferences, random }
     const made = makeMeme(config.meme, this.#memeStrategy ?? config.meme.creationStrategy, this.#rewards(moment), view, qualityOf)
     if (made === null) return []
     this.#memeAt = moment.height
     this.#memes++
-    this.#made = [...this.#made, { height: moment.height, strategy: made.strategy }].slice(-MADE_KEPT)
-    this.#tell(`Made a meme (${made.strategy}, quality ${made.quality}, draft ${made.attempt}).`)
+    this.#memeHistory = [...this.#memeHistory, { height: moment.height, strategy: made.strategy }].slice(-MAX_MEME_HISTORY)
+    this.#log(`Made a meme (${made.strategy}, quality ${made.quality}, draft ${made.attempt}).`)
     return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn }]
   }
 
@@ -207,7 +207,7 @@ export class SocialCycle {
       PlainStrategy,
       { points: number; memes: number }
     >
-    for (const { height, strategy } of this.#made) {
+    for (const { height, strategy } of this.#memeHistory) {
       const meme = memes.filter(other => other.mine && other.height > height).at(-1)
       rewards[strategy].memes++
       if (meme !== undefined) rewards[strategy].points += 2 * meme.reactions.love + meme.reactions.like - meme.reactions.dislike
@@ -220,16 +220,16 @@ export class SocialCycle {
     if (social.relationshipStrategy === 'hermit') return []
     const meme = moment.memes.find(({ mine, answered, id }) => !mine && !answered && !this.#answered.has(id))
     if (meme === undefined) return []
-    this.#note(meme.id)
-    const trust = moment.people.find(({ publicKey }) => publicKey === meme.creator)?.trusted ?? 0
+    this.#markAnswered(meme.id)
+    const trust = moment.agents.find(({ publicKey }) => publicKey === meme.creator)?.trusted ?? 0
     return [{ kind: 'react', meme: meme.id, reaction: reactionTo(moment.personality, { quality: meme.quality, relevance: meme.relevance, trust }) }]
   }
 
   // ------------------------------------------------------------------------------------- influence
 
   #gesture({ social }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
-    if (moment.height - this.#gestureAt < this.#pause) return []
-    const gesture = gestureOf(social.relationshipStrategy, moment, this.#gestures)
+    if (moment.height - this.#gestureAt < this.#gestureInterval) return []
+    const gesture = chooseGesture(social.relationshipStrategy, moment, this.#gestures)
     if (gesture === null) return []
     this.#gestureAt = moment.height
     this.#gestures++
@@ -237,47 +237,47 @@ export class SocialCycle {
   }
 
   #measure(moment: SocialMoment): void {
-    const recent = (heights: readonly number[]): number[] => heights.filter(height => height + WINDOW > moment.height)
+    const recent = (heights: readonly number[]): number[] => heights.filter(height => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height)
     this.#proposals = recent(this.#proposals)
     this.#acceptances = recent(this.#acceptances)
-    this.#trustThen = [...this.#trustThen.filter(({ height }) => height + WINDOW > moment.height), { height: moment.height, trust: moment.meanTrust }]
+    this.#trustHistory = [...this.#trustHistory.filter(({ height }) => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height), { height: moment.height, trust: moment.meanTrust }]
     this.#effectiveness = {
       meme: memeEffectiveness(moment),
       social: socialEffectiveness(moment, this.#proposals.length, this.#acceptances.length),
-      relationship: moment.meanTrust - this.#trustThen[0]!.trust
+      relationship: moment.meanTrust - this.#trustHistory[0]!.trust
     }
   }
 
   /** While the agent's influence is below the threshold, adjusts its least effective behaviour. */
   #adjust(config: ProducerConfig, moment: SocialMoment): void {
-    if (moment.influence >= config.social.influenceThreshold || moment.height - this.#adjustedAt < ADJUSTMENT_PAUSE) return
+    if (moment.influence >= config.social.influenceThreshold || moment.height - this.#adjustedAt < ADJUSTMENT_INTERVAL_BLOCKS) return
     this.#adjustedAt = moment.height
     this.#adjustments++
-    const below = `Influence ${moment.influence} is below ${config.social.influenceThreshold}`
-    switch (weakest(this.#effectiveness)) {
+    const reason = `Influence ${moment.influence} is below ${config.social.influenceThreshold}`
+    switch (weakestArea(this.#effectiveness)) {
       case 'meme':
         this.#memeStrategy = 'adaptive'
-        return this.#tell(`${below}: switched to the adaptive meme strategy.`)
+        return this.#log(`${reason}: switched to the adaptive meme strategy.`)
       case 'social':
-        this.#asks = Math.max(LEAST_ASKED, this.#asks - LOWER_BY)
-        return this.#tell(`${below}: lowered the compatibility required of allies to ${this.#asks}.`)
+        this.#requiredCompatibility = Math.max(MIN_REQUIRED_COMPATIBILITY, this.#requiredCompatibility - COMPATIBILITY_STEP_PERMILLE)
+        return this.#log(`${reason}: lowered the compatibility required of allies to ${this.#requiredCompatibility}.`)
       case 'relationship':
-        this.#pause = Math.max(1, this.#pause - 1)
-        return this.#tell(`${below}: interacting with other agents more often.`)
+        this.#gestureInterval = Math.max(1, this.#gestureInterval - 1)
+        return this.#log(`${reason}: interacting with other agents more often.`)
     }
   }
 
-  life({ meme, social }: ProducerConfig): SocialLife {
+  status({ meme, social }: ProducerConfig): SocialStatus {
     return {
       influence: this.#influence,
       threshold: social.influenceThreshold,
-      at: this.#at,
+      at: this.#height,
       effectiveness: this.#effectiveness,
       memeStrategy: this.#memeStrategy ?? meme.creationStrategy,
-      asksOfAllies: this.#asks,
-      gesturePause: this.#pause,
+      asksOfAllies: this.#requiredCompatibility,
+      gesturePause: this.#gestureInterval,
       preferences: this.#preferences,
-      told: this.#told,
+      told: this.#logEntries,
       counts: {
         memes: this.#memes,
         proposed: this.#proposals.length,

@@ -5,7 +5,7 @@
 import type { SocialMoment } from './view'
 
 /** The number of recent heights that the scores cover. */
-export const WINDOW = 32
+export const EFFECTIVENESS_WINDOW_BLOCKS = 32
 
 export interface Effectiveness {
   /** The mean reaction points per meme of this agent. See `REACTION_POINTS`. */
@@ -20,14 +20,14 @@ export interface Effectiveness {
 }
 
 /** The points that a meme earns for each reaction. */
-const REACTION_WORTH = { love: 1000, like: 500, neutral: 0, dislike: -700 } as const
+const REACTION_POINTS = { love: 1000, like: 500, neutral: 0, dislike: -700 } as const
 
 export function memeEffectiveness({ memes, height }: SocialMoment): number {
-  const own = memes.filter(meme => meme.mine && meme.height + WINDOW > height)
+  const own = memes.filter(meme => meme.mine && meme.height + EFFECTIVENESS_WINDOW_BLOCKS > height)
   if (own.length === 0) return 0
   const earned = own.reduce(
     (sum, { reactions }) =>
-      sum + (Object.keys(REACTION_WORTH) as (keyof typeof REACTION_WORTH)[]).reduce((all, name) => all + REACTION_WORTH[name] * reactions[name], 0),
+      sum + (Object.keys(REACTION_POINTS) as (keyof typeof REACTION_POINTS)[]).reduce((all, name) => all + REACTION_POINTS[name] * reactions[name], 0),
     0
   )
   return Math.trunc(earned / own.length)
@@ -38,15 +38,15 @@ export function memeEffectiveness({ memes, height }: SocialMoment): number {
  * @param proposed the number of alliances that the agent proposed within the window
  * @param accepted the number of its proposals that were accepted within the window
  */
-export function socialEffectiveness({ people }: SocialMoment, proposed: number, accepted: number): number {
-  const approvals = people.reduce((sum, person) => sum + person.approvals, 0)
-  const opinions = approvals + people.reduce((sum, person) => sum + person.rejections, 0)
+export function socialEffectiveness({ agents }: SocialMoment, proposed: number, accepted: number): number {
+  const approvals = agents.reduce((sum, agent) => sum + agent.approvals, 0)
+  const opinions = approvals + agents.reduce((sum, agent) => sum + agent.rejections, 0)
   const share = (part: number, whole: number): number => (whole === 0 ? 0 : Math.floor((1000 * part) / whole))
   return Math.floor((share(accepted, proposed) + share(approvals, opinions)) / 2)
 }
 
 /** Returns the area with the lowest score. Ties go to `meme`, then to `social`. */
-export function weakest({ meme, social, relationship }: Effectiveness): keyof Effectiveness {
+export function weakestArea({ meme, social, relationship }: Effectiveness): keyof Effectiveness {
   if (meme <= social && meme <= relationship) return 'meme'
   return social <= relationship ? 'social' : 'relationship'
 }

@@ -4,12 +4,12 @@ import type { Effectiveness } from './effectiveness'
 import type { Preference } from './memeMaker'
 
 /** One entry in the agent's activity log. */
-export interface ToldLine {
+export interface SocialLogEntry {
   readonly height: number
   readonly text: string
 }
 
-export interface SocialLife {
+export interface SocialStatus {
   readonly influence: number
   readonly threshold: number
   /** The height at which the status was last updated. */
@@ -20,6 +20,6 @@ export interface SocialLife {
   readonly asksOfAllies: number
   readonly gesturePause: number
   readonly preferences: readonly Preference[]
-  readonly told: readonly ToldLine[]
+  readonly told: readonly SocialLogEntry[]
   readonly counts: { readonly memes: number; readonly proposed: number; readonly accepted: number; readonly gestures: number; readonly adjustments: number }
 }

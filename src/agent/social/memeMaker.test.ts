@@ -2,29 +2,29 @@ import { describe, expect, it } from 'vitest'
 import type { MemeDraft } from '../../bridge/memes'
 import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config'
 import type { MemeStrategy } from '../config/config'
-import { chooseArm, isAutomatic, makeMeme, MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeMaker'
-import type { MakerView, PlainStrategy, Rewards } from './memeMaker'
-import { chance, moment, person, seenMeme } from './testing/moments'
+import { chooseArm, isAutomatic, makeMeme, MAX_MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeMaker'
+import type { DraftContext, PlainStrategy, Rewards } from './memeMaker'
+import { random, moment, otherAgent, seenMeme } from './testing/moments'
 
-const NOTHING_KNOWN = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Rewards
+const NO_REWARDS = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Rewards
 const config = { ...DEFAULT_CONFIG.meme, qualityThreshold: 500 }
-const now = moment(12, { memes: [seenMeme('a', '1', { tags: ['tea'] })], air: ['fork', 'vote', 'vote', 'tea'] })
-const view: MakerView = { moment: now, preferences: preferencesOf(DEFAULT_CONFIG, now), chance }
-const made = (strategy: MemeStrategy, quality: (draft: MemeDraft) => number | null = () => 1000) => makeMeme(config, strategy, NOTHING_KNOWN, view, quality)
+const now = moment(12, { memes: [seenMeme('a', '1', { tags: ['tea'] })], recentTags: ['fork', 'vote', 'vote', 'tea'] })
+const view: DraftContext = { moment: now, preferences: preferencesOf(DEFAULT_CONFIG, now), random }
+const made = (strategy: MemeStrategy, quality: (draft: MemeDraft) => number | null = () => 1000) => makeMeme(config, strategy, NO_REWARDS, view, quality)
 
 describe('preferencesOf', () => {
-  const people = [person('1', 'emotional', { approvals: 2, rejections: 5 }), person('2', 'lawful', { validator: false }), person('3', 'emotional')]
+  const agents = [otherAgent('1', 'emotional', { approvals: 2, rejections: 5 }), otherAgent('2', 'lawful', { validator: false }), otherAgent('3', 'emotional')]
 
   it('lists only validators, with their personality and recent opinions, when no targets are set', () => {
-    expect(preferencesOf(DEFAULT_CONFIG, moment(1, { people }))).toEqual([
-      { publicKey: people[0]!.publicKey, name: '1', personality: 'emotional', approvals: 2, rejections: 5 },
-      { publicKey: people[2]!.publicKey, name: '3', personality: 'emotional', approvals: 0, rejections: 0 }
+    expect(preferencesOf(DEFAULT_CONFIG, moment(1, { agents }))).toEqual([
+      { publicKey: agents[0]!.publicKey, name: '1', personality: 'emotional', approvals: 2, rejections: 5 },
+      { publicKey: agents[2]!.publicKey, name: '3', personality: 'emotional', approvals: 0, rejections: 0 }
     ])
   })
 
   it('lists agents with a target personality, whether or not they are validators', () => {
     const targeted = { ...DEFAULT_CONFIG, meme: { ...DEFAULT_CONFIG.meme, targetPersonalities: ['lawful' as const] } }
-    expect(preferencesOf(targeted, moment(1, { people })).map(({ name }) => name)).toEqual(['2'])
+    expect(preferencesOf(targeted, moment(1, { agents })).map(({ name }) => name)).toEqual(['2'])
   })
 })
 
@@ -54,43 +54,43 @@ describe('makeMeme', () => {
   })
 
   it('aims a targeted meme at the agents that rejected this agent\'s blocks', () => {
-    const people = [person('1', 'lawful'), person('2', 'lawful'), person('3', 'greedy', { rejections: 9 })]
-    const there = moment(3, { people })
-    const { draft } = makeMeme(config, 'targeted', NOTHING_KNOWN, { moment: there, preferences: preferencesOf(DEFAULT_CONFIG, there), chance }, () => 1000)!
-    expect(draft.targets).toEqual([people[2]!.publicKey])
+    const agents = [otherAgent('1', 'lawful'), otherAgent('2', 'lawful'), otherAgent('3', 'greedy', { rejections: 9 })]
+    const snapshot = moment(3, { agents })
+    const { draft } = makeMeme(config, 'targeted', NO_REWARDS, { moment: snapshot, preferences: preferencesOf(DEFAULT_CONFIG, snapshot), random }, () => 1000)!
+    expect(draft.targets).toEqual([agents[2]!.publicKey])
   })
 
   it('tries a limited number of drafts and returns null if none reaches the threshold', () => {
     const seen: string[] = []
-    const judge = (quality: (n: number) => number) => (draft: MemeDraft) => quality(seen.push(JSON.stringify(draft)))
+    const recordingScorer = (quality: (n: number) => number) => (draft: MemeDraft) => quality(seen.push(JSON.stringify(draft)))
     expect(
       made(
         'template',
-        judge(() => 499)
+        recordingScorer(() => 499)
       )
     ).toBeNull()
-    expect(seen).toHaveLength(MEME_ATTEMPTS)
+    expect(seen).toHaveLength(MAX_MEME_ATTEMPTS)
     expect(new Set(seen).size).toBeGreaterThan(1)
     seen.length = 0
     expect(
       made(
         'template',
-        judge(n => (n === 3 ? 500 : 499))
+        recordingScorer(n => (n === 3 ? 500 : 499))
       )
     ).toMatchObject({ attempt: 3, quality: 500 })
   })
 
   it('returns null when no draft can be built or published', () => {
     expect(made('template', () => null)).toBeNull()
-    expect(makeMeme(config, 'remix', NOTHING_KNOWN, { ...view, moment: moment(2) }, () => 1000)).toBeNull()
+    expect(makeMeme(config, 'remix', NO_REWARDS, { ...view, moment: moment(2) }, () => 1000)).toBeNull()
   })
 
   it('tries every strategy in adaptive mode and then favours the best one', () => {
-    const known = (best: PlainStrategy): Rewards =>
+    const rewardsFavouring = (best: PlainStrategy): Rewards =>
       Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: name === best ? 9 : 0, memes: 3 }])) as Rewards
-    expect(chooseArm(NOTHING_KNOWN, chance)).toBe(PLAIN_STRATEGIES[0])
-    expect(chooseArm({ ...known('remix'), trending: { points: 0, memes: 0 } }, chance)).toBe('trending')
-    for (const best of PLAIN_STRATEGIES) expect(chooseArm(known(best), (_, below) => below - 1)).toBe(best)
+    expect(chooseArm(NO_REWARDS, random)).toBe(PLAIN_STRATEGIES[0])
+    expect(chooseArm({ ...rewardsFavouring('remix'), trending: { points: 0, memes: 0 } }, random)).toBe('trending')
+    for (const best of PLAIN_STRATEGIES) expect(chooseArm(rewardsFavouring(best), (_, bound) => bound - 1)).toBe(best)
     expect(made('adaptive', draft => (draft.references.length > 0 ? 900 : 100))).toMatchObject({ strategy: 'remix' })
   })
 

@@ -4,22 +4,22 @@
  */
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
 import type { ProducerConfig, RelationshipStrategy } from '../config/config'
-import type { Person, SeenAlliance, SocialMoment } from './view'
+import type { OtherAgent, SeenAlliance, SocialMoment } from './view'
 
 /** A reciprocal agent opposes an agent whose trust in it is below this value. */
-const SLIGHTED = -100
+const RETALIATE_BELOW_TRUST = -100
 /** A reciprocal agent leaves an alliance with an agent whose trust in it is below this value. */
-const BETRAYED = -250
+const LEAVE_BELOW_TRUST = -250
 
 export interface Gesture {
   readonly to: string
   readonly what: 'support' | 'oppose'
 }
 
-const byKey = (moment: SocialMoment, key: string): Person | null => moment.people.find(({ publicKey }) => publicKey === key) ?? null
+const byKey = (moment: SocialMoment, key: string): OtherAgent | null => moment.agents.find(({ publicKey }) => publicKey === key) ?? null
 
-function most(people: readonly Person[], worth: (person: Person) => number): Person | null {
-  return people.reduce<Person | null>((found, person) => (found === null || worth(person) > worth(found) ? person : found), null)
+function maxBy(agents: readonly OtherAgent[], score: (agent: OtherAgent) => number): OtherAgent | null {
+  return agents.reduce<OtherAgent | null>((found, agent) => (found === null || score(agent) > score(found) ? agent : found), null)
 }
 
 const allies = ({ alliances }: SocialMoment): Set<string> => new Set(alliances.filter(({ state }) => state === 'active').flatMap(({ others }) => others))
@@ -28,30 +28,30 @@ const allies = ({ alliances }: SocialMoment): Set<string> => new Set(alliances.f
  * Returns the agent's next gesture, or null if it has none to make.
  * @param gestureCount the number of gestures made so far, used to rotate through recipients
  */
-export function gestureOf(strategy: RelationshipStrategy, moment: SocialMoment, turn: number): Gesture | null {
-  const { people } = moment
-  const friends = people.filter(({ publicKey }) => allies(moment).has(publicKey))
-  const inTurn = (list: readonly Person[]): Person | null => list[turn % Math.max(1, list.length)] ?? null
-  const say = (to: Person | null, what: Gesture['what']): Gesture | null => (to === null ? null : { to: to.publicKey, what })
+export function chooseGesture(strategy: RelationshipStrategy, moment: SocialMoment, gestureCount: number): Gesture | null {
+  const { agents } = moment
+  const friends = agents.filter(({ publicKey }) => allies(moment).has(publicKey))
+  const nextInRotation = (list: readonly OtherAgent[]): OtherAgent | null => list[gestureCount % Math.max(1, list.length)] ?? null
+  const gestureTo = (to: OtherAgent | null, what: Gesture['what']): Gesture | null => (to === null ? null : { to: to.publicKey, what })
   switch (strategy) {
     case 'reciprocal': {
-      const enemy = most(people, ({ trustsMe }) => -trustsMe)
-      if (enemy !== null && enemy.trustsMe < SLIGHTED) return say(enemy, 'oppose')
-      const friend = most(people, ({ trustsMe, trusted }) => trustsMe - trusted)
-      return friend !== null && friend.trustsMe > friend.trusted ? say(friend, 'support') : null
+      const enemy = maxBy(agents, ({ trustsMe }) => -trustsMe)
+      if (enemy !== null && enemy.trustsMe < RETALIATE_BELOW_TRUST) return gestureTo(enemy, 'oppose')
+      const friend = maxBy(agents, ({ trustsMe, trusted }) => trustsMe - trusted)
+      return friend !== null && friend.trustsMe > friend.trusted ? gestureTo(friend, 'support') : null
     }
     case 'cooperative':
-      return say(inTurn(people), 'support')
+      return gestureTo(nextInRotation(agents), 'support')
     case 'opportunistic':
-      return say(
-        most(people, ({ influence }) => influence),
+      return gestureTo(
+        maxBy(agents, ({ influence }) => influence),
         'support'
       )
     case 'loyal':
-      return say(inTurn(friends), 'support')
+      return gestureTo(nextInRotation(friends), 'support')
     case 'rival':
-      return say(
-        most(people, ({ influence }) => influence),
+      return gestureTo(
+        maxBy(agents, ({ influence }) => influence),
         'oppose'
       )
     case 'hermit':
@@ -78,7 +78,7 @@ function acceptsAbove(strategy: RelationshipStrategy): number {
  * Returns true if the agent accepts the offer. An opportunistic agent accepts any proposer with
  * more influence than its own.
  */
-export function accepts({ social }: ProducerConfig, moment: SocialMoment, { proposer }: SeenAlliance): boolean {
+export function acceptsOffer({ social }: ProducerConfig, moment: SocialMoment, { proposer }: SeenAlliance): boolean {
   const other = byKey(moment, proposer)
   if (!social.allianceFormation || other === null) return false
   if (social.relationshipStrategy === 'opportunistic' && other.influence > moment.influence) return true
@@ -89,15 +89,15 @@ export function accepts({ social }: ProducerConfig, moment: SocialMoment, { prop
  * Returns an active alliance that the agent wants to leave, or null. Only reciprocal and
  * opportunistic agents leave early.
  */
-export function leaves(strategy: RelationshipStrategy, moment: SocialMoment): SeenAlliance | null {
+export function allianceToLeave(strategy: RelationshipStrategy, moment: SocialMoment): SeenAlliance | null {
   const active = moment.alliances.filter(({ state }) => state === 'active')
-  const any = (bad: (person: Person) => boolean) =>
-    active.find(({ others }) => others.some(key => byKey(moment, key) !== null && bad(byKey(moment, key)!))) ?? null
+  const findAllianceWith = (isUnwanted: (agent: OtherAgent) => boolean) =>
+    active.find(({ others }) => others.some(key => byKey(moment, key) !== null && isUnwanted(byKey(moment, key)!))) ?? null
   switch (strategy) {
     case 'reciprocal':
-      return any(({ trustsMe }) => trustsMe < BETRAYED)
+      return findAllianceWith(({ trustsMe }) => trustsMe < LEAVE_BELOW_TRUST)
     case 'opportunistic':
-      return any(({ influence }) => 2 * influence < moment.influence)
+      return findAllianceWith(({ influence }) => 2 * influence < moment.influence)
     default:
       return null
   }

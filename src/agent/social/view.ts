@@ -7,7 +7,7 @@ import type { Personality } from '../../core/taste/personalities'
 /**
  * Another active agent. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.
  */
-export interface Person {
+export interface OtherAgent {
   readonly publicKey: string
   readonly name: string
   readonly personality: Personality
@@ -56,20 +56,20 @@ export interface SocialMoment {
   /** True if this agent may propose the next block. */
   readonly hasTurn: boolean
   /** True if one of this agent's memes, manual or automatic, is waiting for a block. */
-  readonly memeWaits: boolean
+  readonly memePending: boolean
   /** The other agents, in ascending order of public key. */
-  readonly people: readonly Person[]
+  readonly agents: readonly OtherAgent[]
   readonly alliances: readonly SeenAlliance[]
   readonly memes: readonly SeenMeme[]
   /**
    * The tags of recent memes and the names of recent drama events, which determine what is
    * relevant.
    */
-  readonly air: readonly string[]
+  readonly recentTags: readonly string[]
 }
 
 /**
  * A deterministic random source that any node can verify: H(agent's public key, head hash, label).
  * @returns an integer from 0 to `bound` − 1
  */
-export type Chance = (label: string, below: number) => number
+export type SeededRandom = (label: string, bound: number) => number

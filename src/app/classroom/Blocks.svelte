@@ -1,26 +1,26 @@
 <script lang="ts">
   import type { ClassBlock, ClassBoard } from '../../bridge/classroom'
-  import Mark from '../components/Mark.svelte'
+  import Avatar from '../components/Mark.svelte'
   import { classText as c } from '../i18n/classroom'
-  import { markAt } from '../marks/marks'
+  import { avatarAt } from '../marks/marks'
 
   /**
    * Shows a chain from left to right. Each block carries its proposer's avatar and gets a double
    * border once it is final. `firstLabel` adds a labelled final block at the start.
    */
-  let { board, blocks, first = null }: { board: ClassBoard; blocks: readonly ClassBlock[]; first?: string | null } = $props()
-  const makerOf = (maker: string) => [board.server, ...board.pupils].find(({ publicKey }) => publicKey === maker)
+  let { board, blocks, firstLabel = null }: { board: ClassBoard; blocks: readonly ClassBlock[]; firstLabel?: string | null } = $props()
+  const findProposer = (proposer: string) => [board.server, ...board.pupils].find(({ publicKey }) => publicKey === proposer)
 </script>
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ol aria-label={c.chain} tabindex="0">
-  {#if first !== null}<li class="final all"><strong>{first}</strong><span class="state">✓ {c.final}</span></li>{/if}
+  {#if firstLabel !== null}<li class="final all"><strong>{firstLabel}</strong><span class="state">✓ {c.final}</span></li>{/if}
   {#each blocks as block (block.hash)}
-    {@const maker = makerOf(block.maker)}
+    {@const proposer = findProposer(block.maker)}
     <li class={{ final: block.final }}>
-      {#if maker}<Mark known={markAt(maker.place)} size="2.2em" eyes="open" />{:else}<span class="number">{c.block(block.height)}</span>{/if}
-      {#if maker}<span class="maker" translate="no">{board.namesHidden ? c.block(block.height) : maker.name}</span>{/if}
+      {#if proposer}<Avatar known={avatarAt(proposer.place)} size="2.2em" eyes="open" />{:else}<span class="number">{c.block(block.height)}</span>{/if}
+      {#if proposer}<span class="maker" translate="no">{board.namesHidden ? c.block(block.height) : proposer.name}</span>{/if}
       <span class="visually-hidden">{block.final ? c.final : c.notFinal}</span>
     </li>
   {/each}

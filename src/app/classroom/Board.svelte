@@ -2,61 +2,61 @@
   import type { ClassBoard } from '../../bridge/classroom'
   import { classText as c } from '../i18n/classroom'
   import { pauseText } from '../i18n/pause'
-  import Blocks from './Blocks.svelte'
-  import Halves from './Halves.svelte'
-  import Pupils from './Pupils.svelte'
-  import { headline, isThisMachine, pauseDetail } from './reading'
-  import Result from './Result.svelte'
-  import WayIn from './WayIn.svelte'
+  import ClassChain from './Blocks.svelte'
+  import PartitionView from './Halves.svelte'
+  import StudentGrid from './Pupils.svelte'
+  import { headline, isLoopbackAddress, pauseDetail } from './reading'
+  import ExperimentResult from './Result.svelte'
+  import JoinInstructions from './WayIn.svelte'
 
   /**
    * The projector view of a class. The question, the join instructions and the students keep fixed
    * positions. `remainingMs` is the time left in the running experiment, and `notice` explains why
    * the board is not live.
    */
-  let { board, left = null, notice = null }: { board: ClassBoard; left?: number | null; notice?: string | null } = $props()
-  const words = $derived(headline(board))
-  const here = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
+  let { board, remainingMs = null, notice = null }: { board: ClassBoard; remainingMs?: number | null; notice?: string | null } = $props()
+  const title = $derived(headline(board))
+  const present = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
-  const isEmpty = $derived(isIdle && here.length === 0)
+  const isEmpty = $derived(isIdle && present.length === 0)
   /**
    * Up to this many students leave enough space for a larger QR code, which scans from further
    * away.
    */
-  const ROOMY = 15
-  const isOpen = $derived(board.question !== null && board.question.counts === null && board.outcome === null)
+  const MAX_STUDENTS_FOR_LARGE_QR = 15
+  const isQuestionOpen = $derived(board.question !== null && board.question.counts === null && board.outcome === null)
 </script>
 
 <div class={['wall', board.experiment?.halves && 'torn']}>
   <header>
     <div>
-      <h1 tabindex="-1">{words.heading}</h1>
-      {#if notice}<p class="notice" role="status">{notice}</p>{:else if words.more}<p>
-          {words.more}{#if left !== null}&ensp;<span class="left">{c.left(left)}</span>{/if}
+      <h1 tabindex="-1">{title.heading}</h1>
+      {#if notice}<p class="notice" role="status">{notice}</p>{:else if title.more}<p>
+          {title.more}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
-    {#if !isEmpty}<WayIn {board} size={isIdle && here.length <= ROOMY ? 'roomy' : 'small'} />{/if}
+    {#if !isEmpty}<JoinInstructions {board} size={isIdle && present.length <= MAX_STUDENTS_FOR_LARGE_QR ? 'roomy' : 'small'} />{/if}
   </header>
   <main>
     {#if board.paused}<p class="paused" role="status"><strong>{pauseText.heading}</strong> {pauseDetail(board.paused.missing, board.namesHidden)}</p>{/if}
     {#if board.experiment?.halves}
-      <Halves {board} halves={board.experiment.halves} />
+      <PartitionView {board} halves={board.experiment.halves} />
     {:else if board.outcome || board.question?.counts}
-      <Result {board} outcome={board.outcome} question={board.question} />
+      <ExperimentResult {board} outcome={board.outcome} question={board.question} />
     {:else if isEmpty}
       <div class="empty">
-        <WayIn {board} size="big" />
-        <p class={{ notice: isThisMachine(board.address) }}>{isThisMachine(board.address) ? c.onlyHere : c.sameLetters}</p>
+        <JoinInstructions {board} size="big" />
+        <p class={{ notice: isLoopbackAddress(board.address) }}>{isLoopbackAddress(board.address) ? c.onlyHere : c.sameLetters}</p>
       </div>
     {:else}
-      {#if isOpen && board.question}
+      {#if isQuestionOpen && board.question}
         <ol class="options">
           {#each board.question.options as option, i (i)}<li><span>{String.fromCharCode(65 + i)}</span> {option}</li>{/each}
-          <li class="answered">{c.answered(board.question.answers, here.length)}</li>
+          <li class="answered">{c.answered(board.question.answers, present.length)}</li>
         </ol>
       {/if}
-      <Pupils {board} pupils={board.pupils} />
-      {#if !isOpen && board.blocks.length > 0}<div class="chain"><Blocks {board} blocks={board.blocks} /></div>{/if}
+      <StudentGrid {board} students={board.pupils} />
+      {#if !isQuestionOpen && board.blocks.length > 0}<div class="chain"><ClassChain {board} blocks={board.blocks} /></div>{/if}
     {/if}
   </main>
 </div>

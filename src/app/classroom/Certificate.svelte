@@ -6,17 +6,17 @@
   import MemeImage from '../screens/memes/MemeImage.svelte'
 
   /** A printable summary of what the student did in class. */
-  let { board, guessed }: { board: ClassBoard; guessed: { right: number; all: number } } = $props()
+  let { board, score }: { board: ClassBoard; score: { right: number; all: number } } = $props()
   const { session } = useApp()
   const { student: s } = c
   /** This many memes fit into two rows on a printed page. */
-  const SHOWN = 8
+  const MAX_MEMES_SHOWN = 8
   /** The most result pages to fetch, which covers the few hundred memes that a class creates. */
   const MAX_PAGES = 20
   const me = $derived(session.node.me)
   let memes = $state.raw<readonly MemeView[]>([])
 
-  async function look(): Promise<void> {
+  async function loadOwnMemes(): Promise<void> {
     let before: number | null = null
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const page = await session.tab.ask(api => api.memes(before))
@@ -26,20 +26,20 @@
       if (before === null) return
     }
   }
-  void look()
+  void loadOwnMemes()
 </script>
 
 <div class="certificate">
   <h2>{s.certificate}</h2>
   <ul class="did">
     <li>{s.made(me?.blocksFinal ?? 0)}</li>
-    {#if guessed.all > 0}<li>{s.guessed(guessed.right, guessed.all)}</li>{/if}
+    {#if score.all > 0}<li>{s.guessed(score.right, score.all)}</li>{/if}
     {#if memes.length > 0}<li>{s.memes(memes.length)}</li>{/if}
     {#if me}<li>{s.since(me.registeredAt)}</li>{/if}
   </ul>
   {#if memes.length > 0}
     <ul class="memes">
-      {#each memes.filter(({ content, id }) => content && !board.hidden.includes(id)).slice(0, SHOWN) as { id, content, caption } (id)}
+      {#each memes.filter(({ content, id }) => content && !board.hidden.includes(id)).slice(0, MAX_MEMES_SHOWN) as { id, content, caption } (id)}
         <li><MemeImage {id} content={content!} {caption} /></li>
       {/each}
     </ul>

@@ -7,53 +7,53 @@
 </script>
 
 <script lang="ts">
-  import type { ClassBoard, ClassNews } from '../../bridge/classroom'
+  import type { ClassBoard, ClassUpdate } from '../../bridge/classroom'
   import { useApp } from '../context'
   import { classText as c } from '../i18n/classroom'
   import { askClass } from './askClass'
-  import { rememberNamedIn } from './namedIn'
-  import { meet, sayName } from './pupilLine.svelte'
+  import { rememberNamedRoom } from './namedIn'
+  import { rememberDiscoveredClass, announceName } from './pupilLine.svelte'
 
   /**
    * The form for joining while a class is running. It asks for the name that the class will see.
    */
   const { session } = useApp()
   let board = $state.raw<ClassBoard | null>(null)
-  const ANSWER_MS = 5000
+  const REQUEST_TIMEOUT_MS = 5000
   /**
    * The chain allows 32 bytes for a name. Four are reserved for the number added to a duplicate.
    */
-  const MAX_BYTES = 28
+  const MAX_NAME_BYTES = 28
 
-  async function look(): Promise<void> {
-    const { body, status } = await askClass({ ask: 'board', since: 0, wall: false }, ANSWER_MS)
+  async function fetchBoard(): Promise<void> {
+    const { body, status } = await askClass({ ask: 'board', since: 0, wall: false }, REQUEST_TIMEOUT_MS)
     if (status !== 200) return
-    meet(body as ClassNews)
-    board = (body as ClassNews).board
+    rememberDiscoveredClass(body as ClassUpdate)
+    board = (body as ClassUpdate).board
     if (board) session.tab.prepare()
   }
   $effect(() => {
     // If the request fails, there is no class and the form stays hidden.
-    void look().catch(() => undefined)
+    void fetchBoard().catch(() => undefined)
   })
 
   /** Appends a number if the name is taken, so that a second Anna becomes "Anna 2". */
-  function unlike(wanted: string): string {
-    const taken = new Set(board?.pupils.map(pupil => pupil.name))
-    let found = wanted
-    for (let number = 2; taken.has(found); number++) found = `${wanted} ${number}`
-    return found
+  function uniqueName(wanted: string): string {
+    const taken = new Set(board?.pupils.map(student => student.name))
+    let candidate = wanted
+    for (let number = 2; taken.has(candidate); number++) candidate = `${wanted} ${number}`
+    return candidate
   }
   async function join(event: SubmitEvent) {
     event.preventDefault()
     // Another student may have taken the name while it was being typed.
-    await look().catch(() => undefined)
-    if (board) rememberNamedIn(board.networkId)
+    await fetchBoard().catch(() => undefined)
+    if (board) rememberNamedRoom(board.networkId)
     // Load the code that connects to the class while the node is starting.
     void import('../components/Notices.svelte').catch(() => undefined)
-    const called = unlike(name.trim())
-    void session.tab.join(null, called)
-    void sayName(session.tab, called).catch(() => undefined)
+    const displayName = uniqueName(name.trim())
+    void session.tab.join(null, displayName)
+    void announceName(session.tab, displayName).catch(() => undefined)
   }
 </script>
 
@@ -65,11 +65,11 @@
     <div class="actions">
       <input
         id="class-name"
-        maxlength={MAX_BYTES}
+        maxlength={MAX_NAME_BYTES}
         required
         autocomplete="given-name"
         bind:value={name}
-        {@attach input => input.setCustomValidity(new TextEncoder().encode(name.trim()).length > MAX_BYTES ? c.student.tooLong(MAX_BYTES) : '')}
+        {@attach input => input.setCustomValidity(new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES ? c.student.tooLong(MAX_NAME_BYTES) : '')}
       />
       <button class="button primary" type="submit">{c.student.join(name.trim())}</button>
     </div>

@@ -1,24 +1,24 @@
 <script lang="ts">
-  import type { ClassBoard, Half } from '../../bridge/classroom'
+  import type { ClassBoard, PartitionSide } from '../../bridge/classroom'
   import { classText as c } from '../i18n/classroom'
-  import Blocks from './Blocks.svelte'
-  import Pupils from './Pupils.svelte'
+  import ClassChain from './Blocks.svelte'
+  import StudentGrid from './Pupils.svelte'
 
   /**
    * Shows both halves of a partitioned room, with their blocks, their students and whether they
    * have a quorum.
    */
-  let { board, halves }: { board: ClassBoard; halves: readonly [Half, Half] } = $props()
-  const SHOWN = 3
+  let { board, halves }: { board: ClassBoard; halves: readonly [PartitionSide, PartitionSide] } = $props()
+  const MAX_BLOCKS_SHOWN = 3
 </script>
 
 <div class="halves">
   {#each halves as half, i (i)}
-    {@const pupils = board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right'))}
+    {@const students = board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right'))}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
-      <Blocks {board} blocks={half.blocks.slice(-SHOWN)} first={c.lastOfAll} />
-      <Pupils {board} {pupils} seats={board.needed} states={false} />
+      <ClassChain {board} blocks={half.blocks.slice(-MAX_BLOCKS_SHOWN)} firstLabel={c.lastOfAll} />
+      <StudentGrid {board} {students} minSlots={board.needed} showsStates={false} />
       <p class="can"><span aria-hidden="true">✓</span> {c.canMake}</p>
       {#if half.voters >= board.needed}
         <p class="can"><span aria-hidden="true">✓</span> {c.canFinal}</p>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '../../bridge/classroom'
-  import { TEACHER_HERE } from '../../bridge/classroom'
+  import { LOCAL_TEACHER_SECRET } from '../../bridge/classroom'
   import { classText as c } from '../i18n/classroom'
   import { headline } from './reading'
 
@@ -14,11 +14,11 @@
 <section class="card" aria-label={c.title}>
   <div>
     <h2>{c.host.title(board.letters)}</h2>
-    <p class="small muted" role="status">{board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.rests}`}</p>
+    <p class="small muted" role="status">{board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.notInExperiment}`}</p>
   </div>
   <p class="actions">
-    <a class="button" href="#/class/teacher={TEACHER_HERE}" target="_blank">{c.host.teach}</a>
-    <a class="button" href="#/class" target="_blank">{c.wall}</a>
+    <a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a>
+    <a class="button" href="#/class" target="_blank">{c.projector}</a>
   </p>
 </section>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { classText } from '../i18n/classroom'
-  import { alone } from './askClass'
-  import { wayTo } from './wayTo'
+  import { serverAbsent } from './askClass'
+  import { resolveClassAddress } from './wayTo'
 
   /**
    * A form that opens a class from any copy of the page, given the six-letter code or the address
@@ -10,22 +10,22 @@
   const t = classText.letters
   let isOpen = $state(false)
   let typed = $state('')
-  let said = $state('')
-  let isAstray = $state(false)
+  let statusMessage = $state('')
+  let isInvalid = $state(false)
 
-  function go(event: SubmitEvent) {
+  function openClass(event: SubmitEvent) {
     event.preventDefault()
-    const way = wayTo(typed)
-    isAstray = typeof way === 'string'
-    said = typeof way === 'string' ? t.astray[way] : t.opening(way.host)
-    if (typeof way !== 'string') location.href = way.href
+    const target = resolveClassAddress(typed)
+    isInvalid = typeof target === 'string'
+    statusMessage = typeof target === 'string' ? t.errors[target] : t.opening(target.host)
+    if (typeof target !== 'string') location.href = target.href
   }
 </script>
 
-{#await alone then}
+{#await serverAbsent then}
   <button class="link" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>{t.open}</button>
   {#if isOpen}
-    <form class="card" onsubmit={go} novalidate>
+    <form class="card" onsubmit={openClass} novalidate>
       <label for="class-letters">{t.label}</label>
       <div class="actions">
         <input
@@ -34,14 +34,14 @@
           autocomplete="off"
           autocapitalize="characters"
           spellcheck="false"
-          aria-invalid={isAstray}
+          aria-invalid={isInvalid}
           aria-describedby="class-way"
           bind:value={typed}
           {@attach input => input.focus()}
         />
         <button class="button primary" type="submit">{t.go}</button>
       </div>
-      <p id="class-way" class={{ error: isAstray }} role="status">{said}</p>
+      <p id="class-way" class={{ error: isInvalid }} role="status">{statusMessage}</p>
     </form>
   {/if}
 {/await}

@@ -1,27 +1,27 @@
 <script lang="ts">
-  import type { ClassBoard, Pupil } from '../../bridge/classroom'
-  import Mark from '../components/Mark.svelte'
+  import type { ClassBoard, ClassStudent } from '../../bridge/classroom'
+  import Avatar from '../components/Mark.svelte'
   import { classText as c } from '../i18n/classroom'
-  import { markAt } from '../marks/marks'
+  import { avatarAt } from '../marks/marks'
   import { eyesOf, stateText } from './reading'
 
   /**
    * A grid of students with their avatars and names. Empty placeholders fill it up to `minSlots`.
    */
-  let { board, pupils, seats = 0, states = true }: { board: ClassBoard; pupils: readonly Pupil[]; seats?: number; states?: boolean } = $props()
+  let { board, students, minSlots = 0, showsStates = true }: { board: ClassBoard; students: readonly ClassStudent[]; minSlots?: number; showsStates?: boolean } = $props()
   /** More students get more, and therefore smaller, columns. Thirty must fit below a question. */
-  const across = $derived(Math.max(4, Math.ceil(Math.sqrt((seats > 0 ? 3.2 : 3.3) * Math.max(pupils.length, seats)))))
+  const columns = $derived(Math.max(4, Math.ceil(Math.sqrt((minSlots > 0 ? 3.2 : 3.3) * Math.max(students.length, minSlots)))))
 </script>
 
-<ul class={{ half: seats > 0 }} aria-label={c.people} style:--across={across}>
-  {#each pupils as pupil (pupil.publicKey)}
-    <li class={pupil.state}>
-      <Mark known={markAt(pupil.place)} size="var(--face)" eyes={eyesOf(pupil)} />
-      {#if !board.namesHidden}<span class="name" translate="no">{pupil.name}</span>{/if}
-      {#if states}<span class={['state', stateText(pupil, board).startsWith('✓') && 'done']}>{stateText(pupil, board)}</span>{/if}
+<ul class={{ half: minSlots > 0 }} aria-label={c.participants} style:--across={columns}>
+  {#each students as student (student.publicKey)}
+    <li class={student.state}>
+      <Avatar known={avatarAt(student.place)} size="var(--face)" eyes={eyesOf(student)} />
+      {#if !board.namesHidden}<span class="name" translate="no">{student.name}</span>{/if}
+      {#if showsStates}<span class={['state', stateText(student, board).startsWith('✓') && 'done']}>{stateText(student, board)}</span>{/if}
     </li>
   {/each}
-  {#each { length: Math.max(0, seats - pupils.length) }, i (i)}<li class="empty" aria-hidden="true"></li>{/each}
+  {#each { length: Math.max(0, minSlots - students.length) }, i (i)}<li class="empty" aria-hidden="true"></li>{/each}
 </ul>
 
 <style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { TEACHER_HERE } from '../../bridge/classroom'
+  import { LOCAL_TEACHER_SECRET } from '../../bridge/classroom'
   import { useApp } from '../context'
   import { classText as c } from '../i18n/classroom'
 
@@ -13,6 +13,6 @@
   <h2>{c.real.title}</h2>
   <p>{c.real.lead}</p>
   {#if session.tab.ownNetwork}
-    <p class="actions"><a class="button" href="#/class/teacher={TEACHER_HERE}" target="_blank">{c.host.teach}</a></p>
+    <p class="actions"><a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a></p>
   {:else}<p class="muted">{c.real.server}</p>{/if}
 </section>

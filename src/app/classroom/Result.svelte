@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion, Outcome } from '../../bridge/classroom'
   import { classText as c } from '../i18n/classroom'
-  import { rightAnswer } from './reading'
+  import { correctAnswer } from './reading'
 
   /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } = $props()
   const counts = $derived(question?.counts ?? null)
-  const most = $derived(Math.max(1, ...(counts ?? [])))
-  const right = $derived(outcome !== null && question?.about === outcome.name ? rightAnswer(outcome) : null)
+  const maxCount = $derived(Math.max(1, ...(counts ?? [])))
+  const correctIndex = $derived(outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : null)
   const voters = $derived(Math.max(1, outcome?.voters ?? board.voters))
   const facts = $derived.by(() => {
     if (outcome === null || outcome.halves !== null || outcome.name === 'pause') return []
@@ -19,13 +19,13 @@
 <div class={['result', counts !== null && outcome !== null && 'both']}>
   {#if question && counts}
     <section>
-      <h2>{c.said}</h2>
+      <h2>{c.predictions}</h2>
       {#each question.options as option, i (i)}
-        <div class={{ right: i === right }}>
+        <div class={{ right: i === correctIndex }}>
           <p>
-            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if i === right}<span class="good">&nbsp;✓ {c.right}</span>{/if}
+            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if i === correctIndex}<span class="good">&nbsp;✓ {c.right}</span>{/if}
           </p>
-          <div class="bar"><span style:width="{(78 * counts[i]!) / most}%"></span>{counts[i]}</div>
+          <div class="bar"><span style:width="{(78 * counts[i]!) / maxCount}%"></span>{counts[i]}</div>
         </div>
       {/each}
     </section>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { ClassBoard, Pupil } from '../../bridge/classroom'
+  import type { ClassBoard, ClassStudent } from '../../bridge/classroom'
   import type { Hex } from '../../bridge/hex'
-  import Mark from '../components/Mark.svelte'
+  import Avatar from '../components/Mark.svelte'
   import { classText as c } from '../i18n/classroom'
-  import { markAt } from '../marks/marks'
+  import { avatarAt } from '../marks/marks'
   import { eyesOf } from './reading'
 
   /**
@@ -13,20 +13,20 @@
    */
   let { board, left = $bindable() }: { board: ClassBoard; left: Hex[] } = $props()
   /** Shorter movements count as a press, because a finger is never perfectly still. */
-  const STILL = 8
+  const DRAG_THRESHOLD_PX = 8
 
-  const here = $derived(board.pupils.filter(({ state }) => state === 'here'))
-  const sides = $derived([here.filter(({ publicKey }) => left.includes(publicKey)), here.filter(({ publicKey }) => !left.includes(publicKey))] as const)
+  const present = $derived(board.pupils.filter(({ state }) => state === 'here'))
+  const sides = $derived([present.filter(({ publicKey }) => left.includes(publicKey)), present.filter(({ publicKey }) => !left.includes(publicKey))] as const)
 
-  function deal() {
-    const draws = crypto.getRandomValues(new Uint32Array(here.length))
-    const drawn = here.map(({ publicKey }, i) => ({ publicKey, draw: draws[i]! })).sort((a, b) => a.draw - b.draw)
-    left = drawn.slice(0, Math.floor(here.length / 2)).map(({ publicKey }) => publicKey)
+  function shuffle() {
+    const draws = crypto.getRandomValues(new Uint32Array(present.length))
+    const drawn = present.map(({ publicKey }, i) => ({ publicKey, draw: draws[i]! })).sort((a, b) => a.draw - b.draw)
+    left = drawn.slice(0, Math.floor(present.length / 2)).map(({ publicKey }) => publicKey)
   }
   /** Until the teacher moves a student, the halves are reshuffled whenever one of them is empty. */
-  let isTouched = false
+  let isEdited = false
   $effect(() => {
-    if (!isTouched && here.length > 1 && sides.some(({ length }) => length === 0)) deal()
+    if (!isEdited && present.length > 1 && sides.some(({ length }) => length === 0)) shuffle()
   })
 
   let area = $state<HTMLElement>()
@@ -35,7 +35,7 @@
   let dragged = false
 
   function move(key: Hex, to: number) {
-    isTouched = true
+    isEdited = true
     const others = left.filter(each => each !== key)
     left = to === 0 ? [...others, key] : others
   }
@@ -47,46 +47,46 @@
     area?.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus()
   }
 
-  function start({ button, clientX, clientY }: PointerEvent, key: Hex) {
+  function startDrag({ button, clientX, clientY }: PointerEvent, key: Hex) {
     dragged = false
     if (button === 0) drag = { key, from: [clientX, clientY], by: [0, 0], over: -1 }
   }
-  function follow(event: PointerEvent & { currentTarget: HTMLElement }) {
+  function updateDrag(event: PointerEvent & { currentTarget: HTMLElement }) {
     if (drag === null) return
     const by = [event.clientX - drag.from[0], event.clientY - drag.from[1]] as const
-    if (!dragged && Math.hypot(...by) < STILL) return
+    if (!dragged && Math.hypot(...by) < DRAG_THRESHOLD_PX) return
     dragged = true
     event.currentTarget.setPointerCapture(event.pointerId)
     const { left: edge, width } = area!.getBoundingClientRect()
     drag = { ...drag, by, over: event.clientX < edge + width / 2 ? 0 : 1 }
   }
-  function drop() {
+  function endDrag() {
     if (drag !== null && dragged) move(drag.key, drag.over)
     drag = null
   }
-  const isVoter = ({ votes }: Pupil) => votes
+  const isVoter = ({ votes }: ClassStudent) => votes
 </script>
 
 <div class="sides" bind:this={area}>
-  {#each sides as pupils, i (i)}
+  {#each sides as students, i (i)}
     <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
-      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(pupils.filter(isVoter).length, board.voters)}</span></h3>
+      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(students.filter(isVoter).length, board.voters)}</span></h3>
       <ul>
-        {#each pupils as pupil (pupil.publicKey)}
-          {@const moved = drag?.key === pupil.publicKey && drag.over >= 0}
+        {#each students as student (student.publicKey)}
+          {@const moved = drag?.key === student.publicKey && drag.over >= 0}
           <li>
             <button
               class={['button', moved && 'moved']}
               type="button"
-              data-key={pupil.publicKey}
-              aria-label={c.move(pupil.name, c.halves[1 - i]!)}
+              data-key={student.publicKey}
+              aria-label={c.move(student.name, c.halves[1 - i]!)}
               style:translate={moved ? `${drag!.by[0]}px ${drag!.by[1]}px` : undefined}
-              onpointerdown={event => start(event, pupil.publicKey)}
-              onpointermove={follow}
-              onpointerup={drop}
+              onpointerdown={event => startDrag(event, student.publicKey)}
+              onpointermove={updateDrag}
+              onpointerup={endDrag}
               onpointercancel={() => (drag = null)}
-              onclick={event => press(event, pupil.publicKey, 1 - i)}
-              ><Mark known={markAt(pupil.place)} size="28px" eyes={eyesOf(pupil)} /> <span translate="no">{pupil.name}</span></button
+              onclick={event => press(event, student.publicKey, 1 - i)}
+              ><Avatar known={avatarAt(student.place)} size="28px" eyes={eyesOf(student)} /> <span translate="no">{student.name}</span></button
             >
           </li>
         {/each}
@@ -95,8 +95,8 @@
   {/each}
 </div>
 <p class="flow">
-  <span class="small muted">{sides.some(({ length }) => length === 0) ? c.byChance : c.sidesHow}</span>
-  <button class="button plain" type="button" onclick={deal}>{c.deal}</button>
+  <span class="small muted">{sides.some(({ length }) => length === 0) ? c.randomHalves : c.sidesHow}</span>
+  <button class="button plain" type="button" onclick={shuffle}>{c.deal}</button>
 </p>
 
 <style>

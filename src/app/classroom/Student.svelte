@@ -3,16 +3,16 @@
   import { useApp } from '../context'
   import { classText as c } from '../i18n/classroom'
   import { pauseText } from '../i18n/pause'
-  import { classOrder } from '../memes/classOrder.svelte'
+  import { classModeration } from '../memes/classOrder.svelte'
   import { eraseAgent } from '../state/node/replace'
-  import { markAt } from '../marks/marks'
+  import { avatarAt } from '../marks/marks'
   import { keepScreenOn } from '../wakeLock'
-  import Mark from '../components/Mark.svelte'
-  import { Deeds } from './deeds.svelte'
-  import { namedIn, rememberNamedIn } from './namedIn'
-  import { PupilLine } from './pupilLine.svelte'
-  import Result from './Result.svelte'
-  import { headline, lostText, pauseDetail } from './reading'
+  import Avatar from '../components/Mark.svelte'
+  import { Predictions } from './deeds.svelte'
+  import { getNamedRoom, rememberNamedRoom } from './namedIn'
+  import { StudentClient } from './pupilLine.svelte'
+  import ExperimentResult from './Result.svelte'
+  import { headline, connectionLostText, pauseDetail } from './reading'
 
   /**
    * The class panel on a student's page, which shows the current question, experiment or result. It
@@ -21,24 +21,24 @@
   let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
   const { session, clock } = useApp()
   const { student: s } = c
-  const line = new PupilLine(session.tab, () => {
+  const client = new StudentClient(session.tab, () => {
     session.settings.change({ name: null })
     void session.tab.restart()
   })
-  const deeds = new Deeds()
-  onDestroy(() => line.end())
+  const predictions = new Predictions()
+  onDestroy(() => client.stop())
 
-  const board = $derived(line.board)
+  const board = $derived(client.board)
   const me = $derived(board?.pupils.find(({ publicKey }) => publicKey === session.node.status?.publicKey) ?? null)
   const running = $derived(board?.experiment ?? null)
   const half = $derived(running?.halves && me?.part ? (me.part === 'left' ? 0 : 1) : null)
-  const left = $derived(running === null ? 0 : Math.max(0, running.until - clock.seconds - line.aheadMs))
+  const remainingMs = $derived(running === null ? 0 : Math.max(0, running.until - clock.seconds - client.aheadMs))
   const question = $derived(board?.question ?? null)
-  const isOpen = $derived(question !== null && question.counts === null && running === null && board?.outcome === null)
+  const isQuestionOpen = $derived(question !== null && question.counts === null && running === null && board?.outcome === null)
   $effect(() => {
-    hidesBanner = running !== null || (board !== null && me === null && !line.isHost)
-    classOrder.hidden = board?.hidden ?? []
-    classOrder.studioLocked = board?.studioLocked ?? false
+    hidesBanner = running !== null || (board !== null && me === null && !client.isHost)
+    classModeration.hidden = board?.hidden ?? []
+    classModeration.studioLocked = board?.studioLocked ?? false
   })
   const isInClass = $derived(me !== null)
   $effect(() => (isInClass ? keepScreenOn() : undefined))
@@ -46,68 +46,68 @@
   let name = $state('')
 
   $effect(() => {
-    if (board) deeds.see(board)
+    if (board) predictions.update(board)
   })
   /** Each student is asked for a name once per room, regardless of how they joined. */
-  let known = $state(namedIn())
-  const isNew = $derived(me !== null && (editing || known !== board?.networkId))
+  let namedRoomId = $state(getNamedRoom())
+  const needsName = $derived(me !== null && (editing || namedRoomId !== board?.networkId))
 
-  async function keep(event: SubmitEvent) {
+  async function saveName(event: SubmitEvent) {
     event.preventDefault()
-    await line.say({ name })
-    if (line.refusal !== '') return
-    known = board!.networkId
-    rememberNamedIn(known)
+    await client.send({ name })
+    if (client.rejection !== '') return
+    namedRoomId = board!.networkId
+    rememberNamedRoom(namedRoomId)
     editing = false
     name = ''
   }
   /** Replaces a penalised agent with a new one that has the same name. */
-  async function renew() {
-    const called = me!.name
-    if ((await eraseAgent(session)).ok) await session.tab.join(null, called)
+  async function rejoinAsNewNode() {
+    const displayName = me!.name
+    if ((await eraseAgent(session)).ok) await session.tab.join(null, displayName)
   }
   function answer(option: number) {
-    deeds.answer(question!.id, option)
+    predictions.record(question!.id, option)
     chosen = option
-    void line.say({ answer: { question: question!.id, option } })
+    void client.send({ answer: { question: question!.id, option } })
   }
   /** Overridden as soon as the student answers, because the board can take a second to update. */
-  let chosen = $derived(question === null ? null : deeds.optionOf(question.id))
+  let chosen = $derived(question === null ? null : predictions.optionOf(question.id))
   const dropped = $derived.by(() => {
-    const own = board?.outcome?.halves?.flatMap(({ blocks }) => blocks.filter(({ maker }) => maker === me?.publicKey)) ?? []
+    const own = board?.outcome?.halves?.flatMap(({ blocks }) => blocks.filter(({ maker: proposer }) => proposer === me?.publicKey)) ?? []
     return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
   })
 </script>
 
 {#if board && me}
   <section
-    class={['card', 'class', !running && !question && !board.outcome && !isNew && !board.isOver && session.node.status?.reasonCode !== 'penalised' && 'slim']}
+    class={['card', 'class', !running && !question && !board.outcome && !needsName && !board.isOver && session.node.status?.reasonCode !== 'penalised' && 'slim']}
     aria-label={c.title}
   >
     <header>
       <span class="small muted">{s.in(board.letters, board.pupils.length)}</span>
-      <span class="me"><Mark known={markAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span>
+      <span class="me"><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span>
     </header>
-    {#if line.isLost}<p class="caution" role="status">{lostText(board)}</p>{/if}
+    {#if client.isLost}<p class="caution" role="status">{connectionLostText(board)}</p>{/if}
     {#if running && board.paused}<p class="caution" role="status">{pauseText.heading} {pauseDetail(board.paused.missing)}</p>{/if}
     {#if board.isOver}
-      {#await import('./Certificate.svelte') then { default: StudentSummary }}<StudentSummary {board} guessed={deeds.guessed} />{/await}
-    {:else if isNew}
-      <form onsubmit={keep}>
+      {#await import('./Certificate.svelte') then { default: StudentSummary }}<StudentSummary {board} score={predictions.score} />{/await}
+    {:else if needsName}
+      <form onsubmit={saveName}>
         <label for="class-name"><strong>{s.name}</strong></label>
         <div class="actions">
           <input id="class-name" maxlength="32" required autocomplete="given-name" placeholder={me.name} bind:value={name} />
           <button class="button primary" type="submit">{s.keep}</button>
         </div>
-        {#if line.refusal}<p class="error" role="alert">{line.refusal}</p>{/if}
+        {#if client.rejection}<p class="error" role="alert">{client.rejection}</p>{/if}
       </form>
     {/if}
     {#if session.node.status?.reasonCode === 'penalised'}
-      <p><button class="button primary" type="button" onclick={renew}>{s.newNode}</button></p>
+      <p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{s.newNode}</button></p>
     {/if}
     {#if running}
       <div role="status">
-        {#if !line.follows}
+        {#if !client.follows}
           <h2>{s.stepped}</h2>
         {:else if half !== null && running.halves}
           <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
@@ -116,24 +116,24 @@
           <p>{s.outMore}</p>
         {:else if me.part === 'slow'}<h2>{s.slow}</h2>
           <p>{s.slowMore}</p>
-        {:else if me.part === 'liar'}<h2>{s.liar}</h2>
-          <p>{s.liarMore}</p>
+        {:else if me.part === 'liar'}<h2>{s.byzantine}</h2>
+          <p>{s.byzantineMore}</p>
         {:else if running.name === 'pause'}
           <h2>{c.experiments.pause.now}</h2>
           <p>{c.experiments.pause.nowMore}</p>
         {:else if running.name === 'lie' && !board.pupils.some(({ part }) => part === 'liar')}
-          <h2>{s.lieAsk}</h2>
+          <h2>{s.volunteerPrompt}</h2>
         {:else}<h2>{s.others(headline(board).heading)}</h2>{/if}
       </div>
       <p class="flow">
         {#if running.name === 'lie' && me.part !== 'liar' && !board.pupils.some(({ part }) => part === 'liar')}
-          <button class="button primary" type="button" onclick={() => line.say({ follows: true })}>{s.lieYes}</button>
+          <button class="button primary" type="button" onclick={() => client.send({ follows: true })}>{s.volunteer}</button>
         {:else if running.name !== 'lie' || me.part === 'liar'}
-          <button class="button" type="button" onclick={() => line.say({ follows: !line.follows })}>{line.follows ? s.stepOut : s.stepIn}</button>
+          <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>{client.follows ? s.stepOut : s.stepIn}</button>
         {/if}
-        <span class="small muted">{c.left(left)}</span>
+        <span class="small muted">{c.left(remainingMs)}</span>
       </p>
-    {:else if isOpen && question}
+    {:else if isQuestionOpen && question}
       <h2>{question.text}</h2>
       <ul class="options">
         {#each question.options as option, i (i)}
@@ -148,15 +148,15 @@
       <p class="small muted">{c.answered(question.answers, board.pupils.length)}. {s.answersOpen}</p>
     {:else if board.outcome || question?.counts}
       <h2>{headline(board).heading}</h2>
-      <div class="result"><Result {board} outcome={board.outcome} {question} /></div>
+      <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
       {#if dropped > 0}<p>{s.yourBlock(dropped)}</p>{/if}
-    {:else if !isNew && !board.isOver}
+    {:else if !needsName && !board.isOver}
       <p class="small muted">
         {s.teacherCan} <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}>{s.changeName}</button>
       </p>
     {/if}
   </section>
-{:else if board && line.isHost}
+{:else if board && client.isHost}
   {#await import('./Host.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
 {:else if board}
   <p class="card">{s.removed}</p>

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherWish } from '../../bridge/classroom'
+  import type { ClassBoard, TeacherCommand } from '../../bridge/classroom'
   import type { Hex } from '../../bridge/hex'
-  import Mark from '../components/Mark.svelte'
+  import Avatar from '../components/Mark.svelte'
   import { classText as c } from '../i18n/classroom'
-  import { markAt } from '../marks/marks'
+  import { avatarAt } from '../marks/marks'
   import { eyesOf, stateText } from './reading'
 
   /**
@@ -13,52 +13,52 @@
   let {
     board,
     chosen = $bindable(),
-    choosing,
-    wish
-  }: { board: ClassBoard; chosen: Hex[]; choosing: string | null; wish: (command: TeacherWish) => Promise<boolean> } = $props()
+    selectionPrompt,
+    sendCommand
+  }: { board: ClassBoard; chosen: Hex[]; selectionPrompt: string | null; sendCommand: (command: TeacherCommand) => Promise<boolean> } = $props()
   let open = $state<Hex | null>(null)
   let name = $state('')
-  const RANK = { asleep: 0, gone: 2, here: 1 } as const
-  const isThinking = (answered: boolean) => board.question !== null && board.question.counts === null && !answered
-  const pupils = $derived(
-    [...board.pupils].sort((a, b) => RANK[a.state] - RANK[b.state] || Number(isThinking(b.answered)) - Number(isThinking(a.answered)) || a.place - b.place)
+  const SORT_ORDER = { asleep: 0, gone: 2, here: 1 } as const
+  const hasYetToAnswer = (answered: boolean) => board.question !== null && board.question.counts === null && !answered
+  const students = $derived(
+    [...board.pupils].sort((a, b) => SORT_ORDER[a.state] - SORT_ORDER[b.state] || Number(hasYetToAnswer(b.answered)) - Number(hasYetToAnswer(a.answered)) || a.place - b.place)
   )
 
-  function more(key: Hex, present: string) {
+  function toggleEditor(key: Hex, currentName: string) {
     open = open === key ? null : key
-    name = present
+    name = currentName
   }
   async function rename(event: SubmitEvent, who: Hex) {
     event.preventDefault()
-    if (await wish({ kind: 'rename', who, name })) open = null
+    if (await sendCommand({ kind: 'rename', who, name })) open = null
   }
 </script>
 
 <section aria-label={c.students}>
   <h2>{c.students}</h2>
-  {#if choosing}<p class="small muted">{choosing}</p>{/if}
-  {#if pupils.length === 0}<p class="muted">{c.nobody}</p>{/if}
+  {#if selectionPrompt}<p class="small muted">{selectionPrompt}</p>{/if}
+  {#if students.length === 0}<p class="muted">{c.noStudents}</p>{/if}
   <ul>
-    {#each pupils as pupil (pupil.publicKey)}
-      <li class={{ open: open === pupil.publicKey }}>
+    {#each students as student (student.publicKey)}
+      <li class={{ open: open === student.publicKey }}>
         <div class="row">
-          {#if choosing}<input type="checkbox" aria-label={pupil.name} value={pupil.publicKey} bind:group={chosen} />{/if}
-          <Mark known={markAt(pupil.place)} size="30px" eyes={eyesOf(pupil)} />
-          <strong translate="no">{pupil.name}</strong>
-          <span class="small muted">{stateText(pupil, board)}</span>
+          {#if selectionPrompt}<input type="checkbox" aria-label={student.name} value={student.publicKey} bind:group={chosen} />{/if}
+          <Avatar known={avatarAt(student.place)} size="30px" eyes={eyesOf(student)} />
+          <strong translate="no">{student.name}</strong>
+          <span class="small muted">{stateText(student, board)}</span>
           <button
             class="button plain icon"
             type="button"
-            aria-expanded={open === pupil.publicKey}
-            aria-label={c.more(pupil.name)}
-            onclick={() => more(pupil.publicKey, pupil.name)}>{open === pupil.publicKey ? '✕' : '⋯'}</button
+            aria-expanded={open === student.publicKey}
+            aria-label={c.more(student.name)}
+            onclick={() => toggleEditor(student.publicKey, student.name)}>{open === student.publicKey ? '✕' : '⋯'}</button
           >
         </div>
-        {#if open === pupil.publicKey}
-          <form class="actions" onsubmit={event => rename(event, pupil.publicKey)}>
-            <input aria-label={c.newName(pupil.name)} maxlength="32" required autocomplete="off" bind:value={name} />
+        {#if open === student.publicKey}
+          <form class="actions" onsubmit={event => rename(event, student.publicKey)}>
+            <input aria-label={c.newName(student.name)} maxlength="32" required autocomplete="off" bind:value={name} />
             <button class="button" type="submit">{c.rename}</button>
-            <button class="button danger" type="button" onclick={() => wish({ kind: 'remove', who: pupil.publicKey, back: false })}>{c.remove}</button>
+            <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'remove', who: student.publicKey, back: false })}>{c.remove}</button>
           </form>
         {/if}
       </li>
@@ -67,7 +67,7 @@
       <li class="row">
         <span class="muted" translate="no">{name}</span>
         <span class="small muted">{c.removed}</span>
-        <button class="button" type="button" onclick={() => wish({ kind: 'remove', who: publicKey, back: true })}>{c.bringBack}</button>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'remove', who: publicKey, back: true })}>{c.bringBack}</button>
       </li>
     {/each}
   </ul>

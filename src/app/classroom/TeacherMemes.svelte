@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherWish } from '../../bridge/classroom'
+  import type { ClassBoard, TeacherCommand } from '../../bridge/classroom'
   import type { MemeView } from '../../bridge/memes'
   import { classText as c } from '../i18n/classroom'
 
@@ -7,21 +7,21 @@
    * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes
    * remain on the chain.
    */
-  let { board, wish }: { board: ClassBoard; wish: (command: TeacherWish) => Promise<boolean> } = $props()
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } = $props()
   let memes = $state.raw<readonly MemeView[]>([])
   let isOpen = $state(false)
-  const SHOWN = 12
-  const ANSWER_MS = 5000
+  const MAX_MEMES_SHOWN = 12
+  const REQUEST_TIMEOUT_MS = 5000
   /** Any block may contain memes, so each new block triggers a fetch. */
-  const newest = $derived(board.blocks.at(-1)?.hash)
+  const latestBlockHash = $derived(board.blocks.at(-1)?.hash)
 
   $effect(() => {
-    if (isOpen && newest !== undefined) void look()
+    if (isOpen && latestBlockHash !== undefined) void fetchMemes()
   })
 
-  async function look(): Promise<void> {
-    const response = await fetch(new URL('api/memes', document.baseURI), { signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => null)
-    if (response?.ok === true) memes = ((await response.json()) as { items: MemeView[] }).items.filter(({ automatic }) => !automatic).slice(0, SHOWN)
+  async function fetchMemes(): Promise<void> {
+    const response = await fetch(new URL('api/memes', document.baseURI), { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch(() => null)
+    if (response?.ok === true) memes = ((await response.json()) as { items: MemeView[] }).items.filter(({ automatic }) => !automatic).slice(0, MAX_MEMES_SHOWN)
   }
 </script>
 
@@ -33,7 +33,7 @@
       {@const isHidden = board.hidden.includes(meme.id)}
       <li class="flow apart">
         <span>{c.by(meme.creatorName, meme.caption)}</span>
-        <button class="button" type="button" onclick={() => wish({ kind: 'hide', meme: meme.id, back: isHidden })}>{isHidden ? c.show : c.hide}</button>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'hide', meme: meme.id, back: isHidden })}>{isHidden ? c.show : c.hide}</button>
       </li>
     {/each}
   </ul>

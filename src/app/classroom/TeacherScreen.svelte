@@ -1,32 +1,32 @@
 <script lang="ts">
-  import type { ExperimentName, TeacherWish } from '../../bridge/classroom'
+  import type { ExperimentName, TeacherCommand } from '../../bridge/classroom'
   import type { Hex } from '../../bridge/hex'
   import { classText as c } from '../i18n/classroom'
   import { FAMILIES } from '../i18n/families'
-  import type { ClassLine } from './classLine.svelte'
-  import { Past } from './past.svelte'
-  import { isThisMachine, lostText, resultText } from './reading'
+  import type { ClassClient } from './classLine.svelte'
+  import { ClassHistory } from './past.svelte'
+  import { isLoopbackAddress, connectionLostText, resultText } from './reading'
   import PausedRoom from './PausedRoom.svelte'
-  import Sides from './Sides.svelte'
-  import Students from './Students.svelte'
+  import PartitionEditor from './Sides.svelte'
+  import StudentList from './Students.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
-  import WindBack from './WindBack.svelte'
+  import RewindSlider from './WindBack.svelte'
 
   /**
    * The teacher's screen. The lesson card has a single button for the next step, which also ends
    * any running experiment. All experiments are listed below the card.
    */
-  let { line, now }: { line: ClassLine; now: number } = $props()
-  const board = $derived(line.board!)
-  const past = new Past()
-  const PAST_EVERY_MS = 5000
-  const PACES = [1000, 2000, 4000, 8000] as const
+  let { client, now }: { client: ClassClient; now: number } = $props()
+  const board = $derived(client.board!)
+  const classHistory = new ClassHistory()
+  const HISTORY_POLL_MS = 5000
+  const BLOCK_INTERVALS_MS = [1000, 2000, 4000, 8000] as const
 
   let picked = $state<ExperimentName | null>(null)
   let chosen = $state<Hex[]>([])
-  let refusal = $state('')
-  let told = $state('')
-  let isAsking = $state(false)
+  let rejection = $state('')
+  let rulesStatus = $state('')
+  let isConfirmingNewRoom = $state(false)
   let isOpening = $state(false)
   let family = $state('')
   let pace = $state(0)
@@ -34,8 +34,8 @@
   let answers = $state('')
 
   $effect(() => {
-    void past.fetch()
-    const timer = setInterval(() => void past.fetch(), PAST_EVERY_MS)
+    void classHistory.fetch()
+    const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
     return () => clearInterval(timer)
   })
 
@@ -46,16 +46,16 @@
    * predictions with the outcome.
    */
   const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
-  const here = $derived(board.pupils.filter(({ state }) => state === 'here').length)
-  const thinking = $derived(board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name))
+  const presentCount = $derived(board.pupils.filter(({ state }) => state === 'here').length)
+  const unanswered = $derived(board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name))
 
-  async function wish(asked: TeacherWish): Promise<boolean> {
-    const failure = await line.wish(asked)
-    refusal = failure ?? ''
+  async function sendCommand(command: TeacherCommand): Promise<boolean> {
+    const failure = await client.send(command)
+    rejection = failure ?? ''
     return failure === null
   }
   async function begin(name: ExperimentName) {
-    if (await wish({ kind: 'begin', name, who: picked === name ? chosen : [] })) {
+    if (await sendCommand({ kind: 'begin', name, who: picked === name ? chosen : [] })) {
       picked = null
       chosen = []
     }
@@ -63,26 +63,26 @@
   function ask(name: ExperimentName) {
     const { ask: text, options } = c.experiments[name]
     picked = name
-    void wish({ kind: 'ask', about: name, text, options: [...options] })
+    void sendCommand({ kind: 'ask', about: name, text, options: [...options] })
   }
-  async function compare() {
-    if (board.question !== null && board.question.counts === null) await wish({ kind: 'reveal' })
+  async function revealAnswers() {
+    if (board.question !== null && board.question.counts === null) await sendCommand({ kind: 'reveal' })
   }
-  async function askOwn(event: SubmitEvent) {
+  async function askCustomQuestion(event: SubmitEvent) {
     event.preventDefault()
     const options = answers.split('\n').filter(option => option.trim() !== '')
-    if (await wish({ kind: 'ask', about: null, text: question, options })) question = answers = ''
+    if (await sendCommand({ kind: 'ask', about: null, text: question, options })) question = answers = ''
   }
-  async function next() {
-    isAsking = false
+  async function openNextRoom() {
+    isConfirmingNewRoom = false
     isOpening = true
-    await wish({ kind: 'next' })
+    await sendCommand({ kind: 'next' })
     isOpening = false
   }
   async function changeRules(event: SubmitEvent) {
     event.preventDefault()
     const change = { ...(family !== '' && family !== board.family && { family }), ...(pace > 0 && { blockIntervalMs: pace }) }
-    told = (await wish({ kind: 'rules', ...change })) ? c.changed : ''
+    rulesStatus = (await sendCommand({ kind: 'rules', ...change })) ? c.changed : ''
   }
 </script>
 
@@ -90,26 +90,26 @@
   <header>
     <div>
       <h1 tabindex="-1" translate="no">{c.code(board.letters)}</h1>
-      <p class="muted">{c.here(here)} <span translate="no">{board.address}</span></p>
+      <p class="muted">{c.here(presentCount)} <span translate="no">{board.address}</span></p>
       {#if board.address === ''}<p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>{/if}
-      {#if isThisMachine(board.address)}<p class="small caution">{c.onlyHere}</p>{/if}
+      {#if isLoopbackAddress(board.address)}<p class="small caution">{c.onlyHere}</p>{/if}
     </div>
     <div class="actions">
-      <a class="button" href="#/class" target="_blank">{c.wall}</a>
-      <button class="button" type="button" disabled={isOpening} onclick={() => (isAsking = true)}>{isOpening ? c.opening : c.next}</button>
+      <a class="button" href="#/class" target="_blank">{c.projector}</a>
+      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}>{isOpening ? c.opening : c.next}</button>
     </div>
   </header>
-  {#if isAsking}
+  {#if isConfirmingNewRoom}
     <section class="card sure" role="alert" aria-label={c.next}>
       <p>{c.nextSure}</p>
       <div class="actions">
-        <button class="button primary" type="button" onclick={next}>{c.nextYes}</button>
-        <button class="button" type="button" onclick={() => (isAsking = false)}>{c.goOn}</button>
+        <button class="button primary" type="button" onclick={openNextRoom}>{c.nextYes}</button>
+        <button class="button" type="button" onclick={() => (isConfirmingNewRoom = false)}>{c.goOn}</button>
       </div>
     </section>
   {/if}
   <main>
-    {#if board.paused}<PausedRoom missing={board.paused.missing} onrestart={() => wish({ kind: 'restart' })} onnewroom={() => (isAsking = true)} />{/if}
+    {#if board.paused}<PausedRoom missing={board.paused.missing} onrestart={() => sendCommand({ kind: 'restart' })} onnewroom={() => (isConfirmingNewRoom = true)} />{/if}
     <section class="card lesson" aria-label={c.lesson}>
       <ol class="steps">
         {#each c.steps as name, i (name)}<li class={{ now: step === i + 1 }} aria-current={step === i + 1 ? 'step' : undefined}>
@@ -128,22 +128,22 @@
           {:else if board.question}
             <h2>{board.question.text}</h2>
             <p class="muted">
-              {c.answered(board.question.answers, here)}{#if thinking.length > 0 && thinking.length < 5}: {thinking.join(', ')} {c.states.thinking}{/if}
+              {c.answered(board.question.answers, presentCount)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(', ')} {c.states.thinking}{/if}
             </p>
           {:else}
             <h2>{c.pick}</h2>
             <p class="muted">{c.pickMore}</p>
           {/if}
         </div>
-        {#if running}<button class="button primary big" type="button" onclick={() => wish({ kind: 'normal' })}>{c.backToNormal}</button>
-        {:else if step === 3 && board.question && !board.question.counts}<button class="button primary big" type="button" onclick={compare}>{c.compare}</button>
-        {:else if step === 3}<button class="button primary big" type="button" onclick={() => wish({ kind: 'clear' })}>{c.doneWith}</button>
+        {#if running}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'normal' })}>{c.backToNormal}</button>
+        {:else if step === 3 && board.question && !board.question.counts}<button class="button primary big" type="button" onclick={revealAnswers}>{c.compare}</button>
+        {:else if step === 3}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button>
         {:else if about}<button class="button primary big" type="button" onclick={() => begin(about)}>{c.experiments[about].name}</button>
-        {:else if board.question && !board.question.counts}<button class="button primary big" type="button" onclick={compare}>{c.compare}</button>
-        {:else if board.question}<button class="button primary big" type="button" onclick={() => wish({ kind: 'clear' })}>{c.doneWith}</button>{/if}
+        {:else if board.question && !board.question.counts}<button class="button primary big" type="button" onclick={revealAnswers}>{c.compare}</button>
+        {:else if board.question}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button>{/if}
       </div>
-      {#if refusal}<p class="error" role="alert">{refusal}</p>{/if}
-      {#if line.trouble}<p class="caution">{lostText(board)}</p>{/if}
+      {#if rejection}<p class="error" role="alert">{rejection}</p>{/if}
+      {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </section>
 
     <section aria-label={c.experimentsTitle}>
@@ -162,7 +162,7 @@
               <strong>{title}</strong><span class="small muted">{what}</span>
             </button>
             {#if picked === name && running === null}
-              {#if name === 'split'}<Sides {board} bind:left={chosen} />{/if}
+              {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
               <div class="actions">
                 {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}>{c.askIt}</button>{/if}
                 <button class="button primary" type="button" onclick={() => begin(name)}>{c.doIt}</button>
@@ -174,13 +174,13 @@
     </section>
 
     <section class="card">
-      <h2>{c.windBack} <span class="small muted">{c.windMore}</span></h2>
-      <WindBack {past} at={board.woundTo} {now} onwind={to => wish({ kind: 'wind', to })} />
+      <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
+      <RewindSlider {classHistory} at={board.woundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
     </section>
 
     <details class="card">
       <summary><strong>{c.own}</strong></summary>
-      <form class="stack" onsubmit={askOwn}>
+      <form class="stack" onsubmit={askCustomQuestion}>
         <label>{c.question} <input maxlength="200" required autocomplete="off" bind:value={question} /></label>
         <label>{c.answers} <textarea rows="3" required bind:value={answers}></textarea></label>
         <p><button class="button primary" type="submit">{c.sendOwn}</button></p>
@@ -193,41 +193,41 @@
           >{c.family}
           <select bind:value={family}
             ><option value="">{FAMILIES[board.family]?.question ?? board.family}</option
-            >{#each Object.entries(FAMILIES).filter(([name]) => name !== board.family) as [name, words] (name)}<option value={name}>{words.question}</option
+            >{#each Object.entries(FAMILIES).filter(([name]) => name !== board.family) as [name, familyInfo] (name)}<option value={name}>{familyInfo.question}</option
               >{/each}</select
           ></label
         >
         <label
           >{c.pace}
           <select bind:value={pace}
-            ><option value={0}>{board.blockIntervalMs / 1000} s</option>{#each PACES.filter(ms => ms !== board.blockIntervalMs) as ms (ms)}<option value={ms}
+            ><option value={0}>{board.blockIntervalMs / 1000} s</option>{#each BLOCK_INTERVALS_MS.filter(ms => ms !== board.blockIntervalMs) as ms (ms)}<option value={ms}
                 >{ms / 1000} s</option
               >{/each}</select
           ></label
         >
-        <p class="flow"><button class="button primary" type="submit">{c.change}</button> <span role="status">{told}</span></p>
+        <p class="flow"><button class="button primary" type="submit">{c.change}</button> <span role="status">{rulesStatus}</span></p>
       </form>
     </details>
-    <TeacherMemes {board} {wish} />
+    <TeacherMemes {board} {sendCommand} />
     <section class="card">
       <h2>{c.orderTitle}</h2>
       <label class="check"
-        ><input type="checkbox" checked={board.studioLocked} onchange={event => wish({ kind: 'order', studioLocked: event.currentTarget.checked })} />
+        ><input type="checkbox" checked={board.studioLocked} onchange={event => sendCommand({ kind: 'order', studioLocked: event.currentTarget.checked })} />
         {c.lockStudio}</label
       >
       <label class="check"
-        ><input type="checkbox" checked={board.namesHidden} onchange={event => wish({ kind: 'order', namesHidden: event.currentTarget.checked })} />
+        ><input type="checkbox" checked={board.namesHidden} onchange={event => sendCommand({ kind: 'order', namesHidden: event.currentTarget.checked })} />
         {c.hideNames}</label
       >
       <p class="flow">
-        <button class="button" type="button" onclick={() => wish({ kind: 'end', back: board.isOver })}>{board.isOver ? c.goOn : c.endClass}</button>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}>{board.isOver ? c.goOn : c.endClass}</button>
         <span class="small muted">{c.endMore}</span>
       </p>
       <p class="small muted">{c.can}</p>
     </section>
   </main>
   <aside class="card">
-    <Students {board} bind:chosen choosing={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null} {wish} />
+    <StudentList {board} bind:chosen selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null} {sendCommand} />
   </aside>
 </div>
 

@@ -2,7 +2,7 @@
   import type { ClassBoard } from '../../bridge/classroom'
   import QrCode from '../components/QrCode.svelte'
   import { classText as c } from '../i18n/classroom'
-  import { isThisMachine } from './reading'
+  import { isLoopbackAddress } from './reading'
 
   /**
    * Shows how to join the room: the address to type, a QR code for phones, and the six-letter code
@@ -14,18 +14,18 @@
    * A loopback address works only on this machine, so in that case show the address that the server
    * reports.
    */
-  const isLocal = isThisMachine(location.hostname)
+  const isLocal = isLoopbackAddress(location.hostname)
   /** A room without a server has no address, because only tabs of this browser can join it. */
-  const isOfTabs = $derived(board.address === '')
+  const isBrowserOnly = $derived(board.address === '')
   const address = $derived(isLocal ? board.address : `${location.host}${location.pathname.replace(/\/(index\.html)?$/, '')}`)
 </script>
 
-<section class={size} aria-label={c.wayIn} translate="no">
+<section class={size} aria-label={c.howToJoin} translate="no">
   <div>
-    {#if !isOfTabs}<p class="address">{address}</p>{/if}
+    {#if !isBrowserOnly}<p class="address">{address}</p>{/if}
     <p class="letters">{board.letters}</p>
   </div>
-  {#if !isOfTabs}<div class="qr"><QrCode text="{isLocal ? 'http:' : location.protocol}//{address}/" label={c.qr} plain /></div>{/if}
+  {#if !isBrowserOnly}<div class="qr"><QrCode text="{isLocal ? 'http:' : location.protocol}//{address}/" label={c.qr} plain /></div>{/if}
 </section>
 
 <style>

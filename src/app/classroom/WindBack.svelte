@@ -1,59 +1,59 @@
 <script lang="ts">
   import { classText as c } from '../i18n/classroom'
   import { saveFile } from '../saveFile'
-  import type { Past } from './past.svelte'
+  import type { ClassHistory } from './past.svelte'
 
   /**
    * A slider over the last minutes of the class. `at` is the selected time, or null for the
    * present.
    */
   let {
-    past,
+    classHistory,
     at,
-    onwind,
+    onseek,
     now,
     openable = false
-  }: { past: Past; at: number | null; onwind: (at: number | null) => void; now: number; openable?: boolean } = $props()
-  const first = $derived(past.frames[0]?.at ?? now)
-  const last = $derived(past.frames.at(-1)?.at ?? now)
+  }: { classHistory: ClassHistory; at: number | null; onseek: (at: number | null) => void; now: number; openable?: boolean } = $props()
+  const first = $derived(classHistory.frames[0]?.at ?? now)
+  const last = $derived(classHistory.frames.at(-1)?.at ?? now)
   const STEP_MS = 1000
   /** The slider stops only at whole steps, so its end is rounded up to include the latest frame. */
   const end = $derived(first + STEP_MS * Math.ceil((last - first) / STEP_MS))
-  let refused = $state(false)
+  let isInvalidFile = $state(false)
 
-  async function open(event: Event & { currentTarget: HTMLInputElement }) {
+  async function openFile(event: Event & { currentTarget: HTMLInputElement }) {
     const file = event.currentTarget.files?.[0]
     event.currentTarget.value = ''
     if (file === undefined) return
-    refused = !(await past.open(file))
-    if (!refused) onwind(past.frames[0]!.at)
+    isInvalidFile = !(await classHistory.open(file))
+    if (!isInvalidFile) onseek(classHistory.frames[0]!.at)
   }
 </script>
 
 <div class="wind">
-  {#if past.frames.length > 1}
+  {#if classHistory.frames.length > 1}
     <div class="track">
       <input
         type="range"
-        aria-label={c.windBack}
+        aria-label={c.rewind}
         aria-valuetext={c.ago(last - (at ?? last))}
         min={first}
         max={end}
         step={STEP_MS}
         value={at ?? end}
-        oninput={event => onwind(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
+        oninput={event => onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
       />
       <div class="turns" aria-hidden="true">
-        {#each past.turns as turn (turn)}<span style:left="{(100 * (turn - first)) / Math.max(1, last - first)}%"></span>{/each}
+        {#each classHistory.markers as marker (marker)}<span style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"></span>{/each}
       </div>
       <p class="small muted"><span>{c.ago(last - first)}</span><span>{c.ago(last - (at ?? last))}</span></p>
     </div>
   {/if}
   <div class="actions">
-    {#if past.frames.length > 0}<button class="button" type="button" onclick={() => saveFile('quorumble-class.json', past.text)}>{c.saveClass}</button>{/if}
-    {#if openable}<label class="button">{c.openFile}<input class="visually-hidden" type="file" accept=".json,application/json" onchange={open} /></label>{/if}
+    {#if classHistory.frames.length > 0}<button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.text)}>{c.saveClass}</button>{/if}
+    {#if openable}<label class="button">{c.openFile}<input class="visually-hidden" type="file" accept=".json,application/json" onchange={openFile} /></label>{/if}
   </div>
-  {#if refused}<p class="error" role="alert">{c.notAClass}</p>{/if}
+  {#if isInvalidFile}<p class="error" role="alert">{c.notAClass}</p>{/if}
 </div>
 
 <style>

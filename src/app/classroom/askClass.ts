@@ -3,7 +3,7 @@
  * page or, if there is none, to the tab of this browser that founded the room.
  */
 import { CLASS_CHANNEL } from '../../bridge/classroom'
-import type { ChannelWords, ClassCall, ClassReply } from '../../bridge/classroom'
+import type { ClassChannelMessage, ClassCall, ClassReply } from '../../bridge/classroom'
 
 /** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }
@@ -15,64 +15,64 @@ const NOT_FOUND: ClassReply = { status: 404, body: null }
 let hasServer: boolean | null = null
 
 /** Records what this tab's node has already found out, which saves an HTTP request. */
-export function knowServer(has: boolean): void {
+export function setHasServer(has: boolean): void {
   hasServer = has
 }
 
-let sayAlone = (): void => undefined
+let resolveServerAbsent = (): void => undefined
 /**
  * Resolves once the page is known to have no server. A class can then only be at another address or
  * among this browser's tabs.
  */
-export const alone = new Promise<void>(resolve => (sayAlone = resolve))
+export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = resolve))
 
 /**
  * Sends a request to the class. The promise rejects if no reply arrives in time.
  * @returns the reply; status 404 means that the host has no class API
  */
-export async function askClass(call: ClassCall, patienceMs: number): Promise<ClassReply> {
+export async function askClass(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
   if (hasServer !== false) {
-    const answer = await byHttp(call, patienceMs)
-    if (hasServer === true || answer.status !== 404) {
+    const reply = await requestOverHttp(call, timeoutMs)
+    if (hasServer === true || reply.status !== 404) {
       hasServer = true
-      return answer
+      return reply
     }
   }
-  sayAlone()
-  const answer = await byChannel(call, patienceMs)
+  resolveServerAbsent()
+  const reply = await requestOverChannel(call, timeoutMs)
   hasServer = false
-  return answer
+  return reply
 }
 
-async function byHttp(call: ClassCall, patienceMs: number): Promise<ClassReply> {
+async function requestOverHttp(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
   const url = new URL('api/class', document.baseURI)
   if (call.ask === 'past') {
     url.pathname += '/past'
     url.search = `after=${call.after}`
   }
   if (call.ask === 'board') url.search = `${call.wall ? 'wall&' : ''}since=${call.since}`
-  const how = call.ask === 'words' ? { method: 'POST', body: call.text } : {}
-  const response = await fetch(url, { ...how, signal: AbortSignal.timeout(patienceMs) })
+  const init = call.ask === 'words' ? { method: 'POST', body: call.text } : {}
+  const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
   // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
   // JSON.
-  const isOurs = response.headers.get('content-type')?.startsWith('application/json') === true
-  if (isOurs) return { status: response.status, body: await response.json() }
+  const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
+  if (isJson) return { status: response.status, body: await response.json() }
   // A reverse proxy sends its own error page when the server behind it is down.
   if (response.status >= 500) throw new Error(response.statusText)
   return NOT_FOUND
 }
 
-function byChannel(call: ClassCall, patienceMs: number): Promise<ClassReply> {
+function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
   const id = [...crypto.getRandomValues(new Uint32Array(2))].join('-')
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   return new Promise<ClassReply>((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), patienceMs)
-    channel.onmessage = ({ data }: MessageEvent<ChannelWords>) => {
+    const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), timeoutMs)
+    channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
       if (data.say !== 'answer' || data.id !== id) return
       clearTimeout(timer)
       resolve(data.reply)
     }
-    channel.postMessage({ say: 'ask', id, call } satisfies ChannelWords)
+    channel.postMessage({ say: 'ask', id, call } satisfies ClassChannelMessage)
   }).finally(() => channel.close())
 }
 
@@ -81,7 +81,7 @@ function byChannel(call: ClassCall, patienceMs: number): Promise<ClassReply> {
  * (`next`).
  * @returns a function that stops listening
  */
-export function hearOfTabs(heard: (what: 'open' | 'next') => void): () => void {
+export function onTabClassEvent(listener: (what: 'open' | 'next') => void): () => void {
   let channel: BroadcastChannel
   try {
     channel = new BroadcastChannel(CLASS_CHANNEL)
@@ -89,8 +89,8 @@ export function hearOfTabs(heard: (what: 'open' | 'next') => void): () => void {
     // Firefox throws here when cookies are blocked. A class on a server works without a channel.
     return () => undefined
   }
-  channel.onmessage = ({ data }: MessageEvent<ChannelWords>) => {
-    if (data.say === 'open' || data.say === 'next') heard(data.say)
+  channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
+    if (data.say === 'open' || data.say === 'next') listener(data.say)
   }
   return () => channel.close()
 }

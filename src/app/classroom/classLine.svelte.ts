@@ -2,19 +2,19 @@
  * The class client of the projector view and the teacher's screen. It polls for the board and sends
  * the teacher's commands.
  */
-import type { ClassBoard, ClassNews, TeacherWish } from '../../bridge/classroom'
+import type { ClassBoard, ClassUpdate, TeacherCommand } from '../../bridge/classroom'
 import { askClass } from './askClass'
 
 /**
  * The poll interval is short, because students expect to appear on the projector as soon as they
  * join.
  */
-const ASK_MS = 250
+const POLL_INTERVAL_MS = 250
 /** The longer delay after an error avoids flooding a server that is restarting. */
 const RETRY_MS = 2000
-const ANSWER_MS = 10_000
+const REQUEST_TIMEOUT_MS = 10_000
 
-export class ClassLine {
+export class ClassClient {
   board = $state.raw<ClassBoard | null>(null)
   /**
    * The current connection error:
@@ -22,24 +22,24 @@ export class ClassLine {
    * - `lost`: the server has stopped responding.
    * - `teacher`: the teacher's secret is wrong.
    */
-  trouble = $state<'server' | 'lost' | 'teacher' | null>(null)
+  error = $state<'server' | 'lost' | 'teacher' | null>(null)
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
-  #ended = false
+  #isStopped = false
 
   /** @param secret the secret from the teacher's address, or null for the projector view */
   constructor(readonly secret: string | null) {
-    void this.#ask()
+    void this.#poll()
   }
 
-  end(): void {
-    this.#ended = true
+  stop(): void {
+    this.#isStopped = true
   }
 
-  async #ask(): Promise<void> {
-    while (!this.#ended) {
-      await this.#once(null)
-      await new Promise(resolve => setTimeout(resolve, this.trouble === null ? ASK_MS : RETRY_MS))
+  async #poll(): Promise<void> {
+    while (!this.#isStopped) {
+      await this.#request(null)
+      await new Promise(resolve => setTimeout(resolve, this.error === null ? POLL_INTERVAL_MS : RETRY_MS))
     }
   }
 
@@ -47,31 +47,31 @@ export class ClassLine {
    * @returns null on success, otherwise the reason for the rejection (empty if the connection
    *   failed)
    */
-  async wish(command: TeacherWish): Promise<string | null> {
-    return this.#once(command)
+  async send(command: TeacherCommand): Promise<string | null> {
+    return this.#request(command)
   }
 
-  async #once(command: TeacherWish | null): Promise<string | null> {
+  async #request(command: TeacherCommand | null): Promise<string | null> {
     const { secret } = this
     const since = this.board?.serial ?? 0
-    const words = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
+    const requestText = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
     try {
-      const call = secret === null ? ({ ask: 'board', since, wall: true } as const) : ({ ask: 'words', text: words } as const)
-      const { body, status } = await askClass(call, command?.kind === 'next' ? 6 * ANSWER_MS : ANSWER_MS)
-      if (status === 403) this.trouble = 'teacher'
-      if (status >= 300) return status === 404 ? this.#lose('server') : (body as { message: string }).message
-      const { board, now } = body as ClassNews
-      this.trouble = null
+      const call = secret === null ? ({ ask: 'board', since, wall: true } as const) : ({ ask: 'words', text: requestText } as const)
+      const { body, status } = await askClass(call, command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS)
+      if (status === 403) this.error = 'teacher'
+      if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
+      const { board, now } = body as ClassUpdate
+      this.error = null
       this.aheadMs = now - Date.now()
       if (board !== null) this.board = board
       return null
     } catch {
-      return this.#lose(this.board === null ? 'server' : 'lost')
+      return this.#fail(this.board === null ? 'server' : 'lost')
     }
   }
 
-  #lose(trouble: 'server' | 'lost'): string {
-    this.trouble = trouble
+  #fail(error: 'server' | 'lost'): string {
+    this.error = error
     return ''
   }
 }

@@ -4,18 +4,18 @@
  */
 import { browserStorage } from '../state/remembered'
 
-const KEY = 'quorumble.class'
+const STORAGE_KEY = 'quorumble.class'
 
 /** The fallback for when sessionStorage is blocked or full. */
 let inMemory: string | null = null
 
 /** Returns the room's network id, or null if no name has been entered. */
-export const namedIn = (): string | null => inMemory ?? browserStorage('sessionStorage')?.getItem(KEY) ?? null
+export const getNamedRoom = (): string | null => inMemory ?? browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? null
 
-export function rememberNamedIn(networkId: string): void {
+export function rememberNamedRoom(networkId: string): void {
   inMemory = networkId
   try {
-    browserStorage('sessionStorage')?.setItem(KEY, networkId)
+    browserStorage('sessionStorage')?.setItem(STORAGE_KEY, networkId)
   } catch {
     // The student is asked again after a reload.
   }

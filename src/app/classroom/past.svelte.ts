@@ -9,20 +9,20 @@ import { askClass } from './askClass'
 const FORMAT = 'quorumble-class'
 /** The largest file accepted. Ten minutes of a full class take a few megabytes. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024
-const ANSWER_MS = 7000
+const REQUEST_TIMEOUT_MS = 7000
 /** How long frames are retained, which matches the server's retention. */
-const KEPT_MS = 600_000
+const RETENTION_MS = 600_000
 
-export class Past {
+export class ClassHistory {
   frames = $state.raw<readonly ClassFrame[]>([])
 
   async fetch(): Promise<void> {
-    const reply = await askClass({ ask: 'past', after: this.frames.at(-1)?.at ?? 0 }, ANSWER_MS).catch(() => null)
+    const reply = await askClass({ ask: 'past', after: this.frames.at(-1)?.at ?? 0 }, REQUEST_TIMEOUT_MS).catch(() => null)
     if (reply?.status !== 200) return
     const all = [...this.frames, ...(reply.body as ClassFrame[])]
     const last = all.at(-1)
     // Drop expired frames, and those of an earlier room so that a new class starts with no history.
-    this.frames = all.filter(({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - KEPT_MS)
+    this.frames = all.filter(({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - RETENTION_MS)
   }
 
   /**
@@ -51,16 +51,16 @@ export class Past {
   }
 
   /** The times at which an experiment started or ended, for the markers on the slider. */
-  get turns(): number[] {
+  get markers(): number[] {
     return this.frames.flatMap(({ at, board }, i) => {
-      const before = this.frames[i - 1]?.board
-      return before !== undefined && before.experiment?.since !== board.experiment?.since ? [at] : []
+      const previous = this.frames[i - 1]?.board
+      return previous !== undefined && previous.experiment?.since !== board.experiment?.since ? [at] : []
     })
   }
 }
 
 function isFrame(value: unknown): value is ClassFrame {
   const { at, board } = (value ?? {}) as Partial<ClassFrame>
-  const { blocks, letters, pupils } = (board ?? {}) as Partial<ClassBoard>
-  return typeof at === 'number' && typeof letters === 'string' && Array.isArray(pupils) && Array.isArray(blocks)
+  const { blocks, letters, pupils: students } = (board ?? {}) as Partial<ClassBoard>
+  return typeof at === 'number' && typeof letters === 'string' && Array.isArray(students) && Array.isArray(blocks)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { classText } from '../i18n/classroom'
-import { pauseDetail, resultText, rightAnswer } from './reading'
+import { pauseDetail, resultText, correctAnswer } from './reading'
 
 const half = finals => ({ voters: 3, blocks: [], finals, dropped: null })
 const outcome = change => ({
@@ -19,8 +19,8 @@ const outcome = change => ({
 })
 
 it('explains that a checkpoint restored finality when a third of the nodes were offline', () => {
-  const seen = outcome({ name: 'third', hadCheckpoint: true })
-  expect([rightAnswer(seen), resultText(seen).more]).toEqual([1, classText.results.checkpoint])
+  const observed = outcome({ name: 'third', hadCheckpoint: true })
+  expect([correctAnswer(observed), resultText(observed).more]).toEqual([1, classText.results.checkpoint])
 })
 
 it('counts the missing validators instead of naming them when names are hidden', () => {
@@ -41,11 +41,11 @@ describe('experiment outcomes', () => {
     ['a slow node delays every block', { name: 'slow', finals: 5, longestMs: 7000 }, 0, 'All of us had to wait.'],
     ['a Byzantine node is caught', { name: 'lie', convicted: 1 }, 1, 'One block counted, and the liar was found out.'],
     ['the Byzantine node never gets a turn', { name: 'lie' }, null, 'Nobody lied.']
-  ])('derives the answer and the heading when %s', (_, change, right, heading) => {
-    const seen = outcome(change)
-    expect(rightAnswer(seen)).toBe(right)
-    expect(resultText(seen).heading).toBe(heading)
-    const { options } = classText.experiments[seen.name]
-    if (right !== null) expect(options[right]).toBeTypeOf('string')
+  ])('derives the answer and the heading when %s', (_, change, correctIndex, heading) => {
+    const observed = outcome(change)
+    expect(correctAnswer(observed)).toBe(correctIndex)
+    expect(resultText(observed).heading).toBe(heading)
+    const { options } = classText.experiments[observed.name]
+    if (correctIndex !== null) expect(options[correctIndex]).toBeTypeOf('string')
   })
 })

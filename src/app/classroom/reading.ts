@@ -2,40 +2,40 @@
  * Derives the text of the class views from the board. The correct answer to a question always comes
  * from the observed outcome and is never fixed in advance.
  */
-import type { ClassBoard, Outcome, Pupil } from '../../bridge/classroom'
+import type { ClassBoard, Outcome, ClassStudent } from '../../bridge/classroom'
 import { classText as c } from '../i18n/classroom'
 import { pauseText } from '../i18n/pause'
 
 /** A gap between final blocks is noticeable when it exceeds the usual gap by this factor. */
-const NOTICED = 2.2
+const NOTICEABLE_DELAY_FACTOR = 2.2
 /**
  * The whole room counts as slowed down when the average gap exceeds the usual gap by this factor.
  */
-const SLOWED = 1.5
+const SLOWDOWN_FACTOR = 1.5
 
 /** Returns 0 if blocks became final as usual, 1 if some took longer, and 2 if none became final. */
-function effectOn({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
+function finalityImpact({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
   // This also covers an experiment that was stopped immediately.
   if (finals === 0) return 2
   if (hadCheckpoint === true) return 1
   const usual = usualMs ?? lastedMs / finals
-  return longestMs > NOTICED * usual ? 1 : 0
+  return longestMs > NOTICEABLE_DELAY_FACTOR * usual ? 1 : 0
 }
 
 /**
  * Returns the index of the option that the outcome confirms, or null if the outcome is
  * inconclusive.
  */
-export function rightAnswer(outcome: Outcome): number | null {
+export function correctAnswer(outcome: Outcome): number | null {
   const { convicted, finals, halves, lastedMs, name, usualMs } = outcome
   if (name === 'split' && halves !== null) {
-    const could = halves.map(half => half.finals > 0)
-    return could[0] && could[1] ? 1 : could[0] || could[1] ? 0 : 2
+    const hasFinalised = halves.map(half => half.finals > 0)
+    return hasFinalised[0] && hasFinalised[1] ? 1 : hasFinalised[0] || hasFinalised[1] ? 0 : 2
   }
-  if (name === 'out' || name === 'third') return effectOn(outcome)
+  if (name === 'out' || name === 'third') return finalityImpact(outcome)
   if (name === 'slow') {
-    const isSlower = usualMs !== null && (finals === 0 || lastedMs / finals > SLOWED * usualMs)
-    return isSlower ? 0 : effectOn(outcome) === 0 ? 1 : 2
+    const isSlower = usualMs !== null && (finals === 0 || lastedMs / finals > SLOWDOWN_FACTOR * usualMs)
+    return isSlower ? 0 : finalityImpact(outcome) === 0 ? 1 : 2
   }
   if (name === 'lie') return convicted > 0 ? 1 : finals === 0 ? 2 : null
   return null
@@ -46,28 +46,28 @@ export function resultText(outcome: Outcome): { heading: string; more: string } 
   const { results } = c
   if (name === 'split' && halves !== null) return { heading: results.split([halves[0].finals, halves[1].finals]), more: results.splitMore(needed, voters) }
   if (name === 'pause') return { heading: results.pause, more: '' }
-  if (name === 'lie') return { heading: outcome.convicted > 0 ? results.liar : results.noLiar, more: c.convicted(outcome.convicted) }
-  if (name === 'slow') return { heading: [results.slowAll, results.slowNone, results.slowTurn][rightAnswer(outcome)!]!, more: '' }
+  if (name === 'lie') return { heading: outcome.convicted > 0 ? results.equivocation : results.noEquivocation, more: c.convicted(outcome.convicted) }
+  if (name === 'slow') return { heading: [results.slowAll, results.slowNone, results.slowTurn][correctAnswer(outcome)!]!, more: '' }
   return {
-    heading: [results.same, results.longer, results.none][effectOn(outcome)]!,
+    heading: [results.same, results.longer, results.none][finalityImpact(outcome)]!,
     more: outcome.hadCheckpoint === true ? results.checkpoint : results.splitMore(needed, voters)
   }
 }
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
 export function headline(board: ClassBoard): { heading: string; more: string } {
-  const { experiment, isOver, outcome, pupils, question } = board
+  const { experiment, isOver, outcome, pupils: students, question } = board
   if (isOver) return { heading: c.over, more: c.overMore }
   if (experiment !== null) {
     const { now, nowMore } = c.experiments[experiment.name]
-    const liar = experiment.name === 'lie' ? pupils.find(({ part }) => part === 'liar') : undefined
-    return liar === undefined ? { heading: now, more: nowMore } : { heading: `${liar.name}: ${c.states.liar}.`, more: c.experiments.lie.about }
+    const adversary = experiment.name === 'lie' ? students.find(({ part }) => part === 'liar') : undefined
+    return adversary === undefined ? { heading: now, more: nowMore } : { heading: `${adversary.name}: ${c.states.liar}.`, more: c.experiments.lie.about }
   }
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
   // The pause notice lists sleeping devices as missing, so the headline must not count them.
-  const here = pupils.filter(({ state }) => (board.paused ? state === 'here' : state !== 'gone')).length
-  return { heading: c.here(here), more: board.address === '' ? c.anotherTab : c.open }
+  const presentCount = students.filter(({ state }) => (board.paused ? state === 'here' : state !== 'gone')).length
+  return { heading: c.here(presentCount), more: board.address === '' ? c.anotherTab : c.open }
 }
 
 /** Describes which validators are missing from a paused room and what ends the pause. */
@@ -75,18 +75,18 @@ export const pauseDetail = (missing: readonly string[], namesHidden = false): st
   `${namesHidden ? pauseText.missingCount(missing.length) : pauseText.missing(missing)} ${pauseText.resumes}`.trim()
 
 /** Whether the address works only on this machine, so that other devices cannot open it. */
-export const isThisMachine = (address: string): boolean => /^(localhost|127\.|\[::1\])/.test(address)
+export const isLoopbackAddress = (address: string): boolean => /^(localhost|127\.|\[::1\])/.test(address)
 
 /** Explains why the board has stopped updating and how to recover. */
-export const lostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
+export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
 
 /** Returns a short label for a student's current state. */
-export function stateText(pupil: Pupil, { question, experiment, outcome }: ClassBoard): string {
+export function stateText(student: ClassStudent, { question, experiment, outcome }: ClassBoard): string {
   const { states } = c
-  if (pupil.part === 'out' || pupil.part === 'slow' || pupil.part === 'liar') return states[pupil.part]
-  if (pupil.state !== 'here') return states[pupil.state]
-  if (question !== null && question.counts === null && experiment === null && outcome === null) return pupil.answered ? `✓ ${states.answered}` : states.thinking
-  return pupil.votes ? states.votes : states.here
+  if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
+  if (student.state !== 'here') return states[student.state]
+  if (question !== null && question.counts === null && experiment === null && outcome === null) return student.answered ? `✓ ${states.answered}` : states.thinking
+  return student.votes ? states.votes : states.here
 }
 
-export const eyesOf = ({ part, state }: Pupil): 'open' | 'closed' | 'crossed' => (part === 'out' ? 'crossed' : state === 'here' ? 'open' : 'closed')
+export const eyesOf = ({ part, state }: ClassStudent): 'open' | 'closed' | 'crossed' => (part === 'out' ? 'crossed' : state === 'here' ? 'open' : 'closed')

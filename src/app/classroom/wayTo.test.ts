@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { lettersOfAddress } from '../../core/classLetters'
-import { wayTo } from './wayTo'
+import { joinCodeOfAddress } from '../../core/classLetters'
+import { resolveClassAddress } from './wayTo'
 
-const LETTERS = lettersOfAddress('192.168.1.5:8080')!
+const LETTERS = joinCodeOfAddress('192.168.1.5:8080')!
 const [a, b] = [LETTERS.slice(0, 3), LETTERS.slice(3)]
 
 it.each([
@@ -19,12 +19,12 @@ it.each([
   ' http://192.168.1.5:8080/ ',
   '192.168.1.5：8080'
 ])('resolves “%s” to the address of the class', typed => {
-  expect(String(wayTo(typed))).toBe('http://192.168.1.5:8080/')
+  expect(String(resolveClassAddress(typed))).toBe('http://192.168.1.5:8080/')
 })
 
 it('accepts an address with a host name, a path or HTTPS', () => {
-  expect(String(wayTo('https://school.example/chain/'))).toBe('https://school.example/chain/')
-  expect(String(wayTo('class.local'))).toBe('http://class.local/')
+  expect(String(resolveClassAddress('https://school.example/chain/'))).toBe('https://school.example/chain/')
+  expect(String(resolveClassAddress('class.local'))).toBe('http://class.local/')
 })
 
 it.each([
@@ -36,12 +36,12 @@ it.each([
   ['NEBOLO', 'named'],
   ['javascript:alert(1)', 'count'],
   ['you@192.168.1.5', 'count']
-])('rejects “%s” with the error %s', (typed, why) => {
-  expect(wayTo(typed)).toBe(why)
+])('rejects “%s” with the error %s', (typed, error) => {
+  expect(resolveClassAddress(typed)).toBe(error)
 })
 
 it('reports six-letter codes that encode no address as unknown', () => {
   const consonants = Array.from('BCDFGHJKLMNPQRSTVWXYZ')
-  const lost = consonants.flatMap(x => consonants.map(y => `${x}${y}BBBB`)).filter(each => wayTo(each) === 'unknown')
-  expect(lost.length).toBeGreaterThan(30)
+  const unknownCodes = consonants.flatMap(x => consonants.map(y => `${x}${y}BBBB`)).filter(each => resolveClassAddress(each) === 'unknown')
+  expect(unknownCodes.length).toBeGreaterThan(30)
 })

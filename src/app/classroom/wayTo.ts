@@ -1,5 +1,5 @@
 /** Turns a class code or an address, as typed by the user, into the URL of the class. */
-import { addressOfLetters } from '../../core/classLetters'
+import { addressOfJoinCode } from '../../core/classLetters'
 
 /**
  * Why the input does not lead to a class:
@@ -7,28 +7,28 @@ import { addressOfLetters } from '../../core/classLetters'
  * - `named`: the code identifies a class but does not encode an address.
  * - `unknown`: no address has this code.
  */
-export type Astray = 'count' | 'named' | 'unknown'
+export type ClassAddressError = 'count' | 'named' | 'unknown'
 
 /** Spaces and punctuation that users type around and between the letters. */
-const AROUND = /[^\p{L}\p{N}]/gu
+const SEPARATORS = /[^\p{L}\p{N}]/gu
 
-export function wayTo(typed: string): URL | Astray {
+export function resolveClassAddress(typed: string): URL | ClassAddressError {
   // Chinese and Japanese keyboards produce full-width letters and punctuation.
   const text = typed.normalize('NFKC').trim()
   const address = /^(?:https?:\/\/)?[^\s/@]+[.:\]][^\s@]*[^\s@.,;]/i.exec(text)?.[0]
-  const url = address === undefined ? null : urlOf(/^https?:/i.test(address) ? address : `http://${address}`)
+  const url = address === undefined ? null : parseUrl(/^https?:/i.test(address) ? address : `http://${address}`)
   if (url !== null) return url
   const letters = text
     .replace(/^class\b/i, '')
-    .replace(AROUND, '')
+    .replace(SEPARATORS, '')
     .toUpperCase()
   if (!/^[A-Z]{6}$/.test(letters)) return 'count'
   if (/[AEIOU]/.test(letters)) return 'named'
-  const host = addressOfLetters(letters)
+  const host = addressOfJoinCode(letters)
   return host === null ? 'unknown' : new URL(`http://${host}/`)
 }
 
-function urlOf(text: string): URL | null {
+function parseUrl(text: string): URL | null {
   try {
     return new URL(text)
   } catch {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pastedHex } from '../../core/pasted'
+  import { cleanPastedHex } from '../../core/pasted'
   import { t } from '../i18n'
   import { nodeText } from '../i18n/node'
   import { roomText } from '../i18n/room'
@@ -16,29 +16,29 @@
 
   const OTHER = 'other'
   /** The size in bytes of the name field on the chain. */
-  const NAME_LENGTH = 32
+  const MAX_NAME_LENGTH = 32
 
-  let picked = $state('')
-  let typed = $state('')
+  let pickedKey = $state('')
+  let typedKey = $state('')
   let name = $state('')
   let error = $state('')
   let sent = $state.raw<{ key: string; name: string } | null>(null)
   const members = $derived(session.node.names)
   const guests = $derived(session.node.peers.filter(peer => peer.publicKey !== null && !members.has(peer.publicKey)))
-  const key = $derived(pastedHex(picked === OTHER || guests.length === 0 ? typed : picked))
+  const key = $derived(cleanPastedHex(pickedKey === OTHER || guests.length === 0 ? typedKey : pickedKey))
 
   async function send(event: SubmitEvent) {
     event.preventDefault()
-    const called = name.trim()
-    error = !/^[0-9a-f]{64}$/.test(key) ? roomText.admit.badKey : members.has(key) ? roomText.admit.known : called === '' ? roomText.admit.badName : ''
+    const trimmedName = name.trim()
+    error = !/^[0-9a-f]{64}$/.test(key) ? roomText.admit.badKey : members.has(key) ? roomText.admit.known : trimmedName === '' ? roomText.admit.badName : ''
     if (error !== '') return
-    const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: called })
+    const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: trimmedName })
     if (!result.ok) error = result.message
-    else sent = { key, name: called }
+    else sent = { key, name: trimmedName }
   }
-  function another() {
+  function reset() {
     sent = null
-    picked = typed = name = ''
+    pickedKey = typedKey = name = ''
   }
 </script>
 
@@ -46,7 +46,7 @@
   {#if sent}
     <p role="status">{members.has(sent.key) ? roomText.admit.done(sent.name) : roomText.admit.sent(sent.name)}</p>
     <div class="actions">
-      <button class="button" type="button" onclick={another}>{roomText.admit.another}</button>
+      <button class="button" type="button" onclick={reset}>{roomText.admit.another}</button>
       <button class="button" type="button" onclick={onclose}>{t.close}</button>
     </div>
   {:else}
@@ -54,7 +54,7 @@
       <p class="muted">{roomText.admit.intro}</p>
       {#if guests.length > 0}
         <label for="guest">{roomText.admit.guest}</label>
-        <select id="guest" bind:value={picked}>
+        <select id="guest" bind:value={pickedKey}>
           <option value="" disabled>{nodeText.transferPick}</option>
           {#each guests as guest (guest.peerId)}<option value={guest.publicKey}
               >{roomText.admit.peer(shortHash(guest.publicKey!), t.transport[guest.transport][0])}</option
@@ -62,12 +62,12 @@
           <option value={OTHER}>{nodeText.transferOther}</option>
         </select>
       {/if}
-      {#if picked === OTHER || guests.length === 0}
+      {#if pickedKey === OTHER || guests.length === 0}
         <label for="guest-key">{roomText.admit.key}</label>
-        <input id="guest-key" class="mono" bind:value={typed} autocomplete="off" spellcheck="false" aria-describedby="guest-error" />
+        <input id="guest-key" class="mono" bind:value={typedKey} autocomplete="off" spellcheck="false" aria-describedby="guest-error" />
       {/if}
       <label for="guest-name">{roomText.admit.name}</label>
-      <input id="guest-name" bind:value={name} maxlength={NAME_LENGTH} autocomplete="off" aria-describedby="guest-error" />
+      <input id="guest-name" bind:value={name} maxlength={MAX_NAME_LENGTH} autocomplete="off" aria-describedby="guest-error" />
       <p id="guest-error" class="error" role="alert">{error}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.admit.do}</button>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import Mark from './Mark.svelte'
+  import Avatar from './Mark.svelte'
 
   let { publicKey, name, mine = false }: { publicKey: string; name: string; mine?: boolean } = $props()
 </script>
 
 <span class="agent">
-  <Mark {publicKey} />
+  <Avatar {publicKey} />
   <span class="name" translate="no">{name}</span>
   {#if mine}<span class="you">{t.you}</span>{/if}
 </span>

@@ -3,7 +3,7 @@
   import type { AuditChange, AuditStep, BlockAudit } from '../../bridge/audit'
   import { useApp } from '../context'
   import { audit as text } from '../i18n/audit'
-  import Agent from './Agent.svelte'
+  import AgentLabel from './Agent.svelte'
 
   interface Props {
     hash: string
@@ -20,8 +20,8 @@
   $effect(() => {
     const id = hash
     if (!open || answer?.hash === id) return
-    void session.audit(id).then(made => {
-      if (id === hash) answer = { hash: id, result: made }
+    void session.audit(id).then(audit => {
+      if (id === hash) answer = { hash: id, result: audit }
     })
   })
 
@@ -30,15 +30,15 @@
   }
 
   /** Groups consecutive changes to the same record. */
-  function groups(changes: AuditChange[]): { key: string; changes: AuditChange[] }[] {
-    const found: { key: string; changes: AuditChange[] }[] = []
+  function groupByRecord(changes: AuditChange[]): { key: string; changes: AuditChange[] }[] {
+    const grouped: { key: string; changes: AuditChange[] }[] = []
     for (const change of changes) {
       const key = change.path.slice(0, -change.field.length)
-      const last = found.at(-1)
+      const last = grouped.at(-1)
       if (last?.key === key) last.changes.push(change)
-      else found.push({ key, changes: [change] })
+      else grouped.push({ key, changes: [change] })
     }
-    return found
+    return grouped
   }
 </script>
 
@@ -69,13 +69,13 @@
                 ></thead
               >
               <tbody>
-                {#each groups(step.changes) as group (group.key)}
+                {#each groupByRecord(step.changes) as group (group.key)}
                   {#each group.changes as change, row (change.path)}
                     <tr class:first={row === 0}>
                       {#if row === 0}
                         <th scope="rowgroup" rowspan={group.changes.length}
                           ><span class="kind">{text.subject[change.subject.kind]}</span>
-                          {#if change.subject.publicKey}<Agent publicKey={change.subject.publicKey} name={change.subject.name} />{:else}{change.subject
+                          {#if change.subject.publicKey}<AgentLabel publicKey={change.subject.publicKey} name={change.subject.name} />{:else}{change.subject
                               .name}{/if}</th
                         >
                       {/if}

@@ -2,15 +2,15 @@
   import type { Component } from 'svelte'
   import { t } from '../i18n'
   import { blockHref } from '../routes'
-  import { shownStatus, STATUS_ICON } from '../logic/blockStatus'
+  import { displayStatus, STATUS_ICON } from '../logic/blockStatus'
   import { familyText } from '../logic/families'
   import { countdown } from '../logic/format'
   import { newestBlocks } from '../logic/strip'
-  import { RAPID_MS } from '../logic/dial'
+  import { RAPID_INTERVAL_MS } from '../logic/dial'
   import { glide } from '../motion'
-  import { PIECES } from '../pieces'
+  import { LAZY_COMPONENTS } from '../pieces'
   import type { NodeState } from '../state/nodeState.svelte'
-  import Mark from './Mark.svelte'
+  import Avatar from './Mark.svelte'
 
   /**
    * Shows the latest blocks as a row of cards, with older blocks on the left and the newest next to
@@ -30,28 +30,28 @@
    * limited to a fraction of that interval, so that it never lags behind.
    */
   const SLIDE_MS = 420
-  const SLIDE_SHARE = 1 / 8
+  const SLIDE_INTERVAL_FRACTION = 1 / 8
   /**
    * The distance between cards, in sixteenths of a rem. The slide moves by whole pixels, which lets
    * the browser copy the cards instead of resampling them.
    */
-  const STEP = 148
-  let newest = 0
+  const CARD_PITCH = 148
+  let newestHeight = 0
   /** Slides the row so that a new block appears to come from the clock. */
   const slide = (height: number) => (list: Element) => {
-    const isNext = height === newest + 1 && newest > 0
-    newest = height
-    const pace = view.status?.room.blockIntervalMs ?? 0
-    if (isNext && pace > RAPID_MS)
-      glide(list, left => ({ transform: `translateX(${Math.round(left * STEP) / 16}rem)` }), Math.min(SLIDE_MS, SLIDE_SHARE * pace))
+    const isNext = height === newestHeight + 1 && newestHeight > 0
+    newestHeight = height
+    const intervalMs = view.status?.room.blockIntervalMs ?? 0
+    if (isNext && intervalMs > RAPID_INTERVAL_MS)
+      glide(list, remaining => ({ transform: `translateX(${Math.round(remaining * CARD_PITCH) / 16}rem)` }), Math.min(SLIDE_MS, SLIDE_INTERVAL_FRACTION * intervalMs))
   }
-  const mineOf = (proposer: string) => outlineMine && view.me?.publicKey === proposer
+  const isMine = (proposer: string) => outlineMine && view.me?.publicKey === proposer
   /**
    * Loaded once for all cards. If each card awaited the import itself, each would be painted twice.
    */
   let BlockPicture = $state<Component<{ height: number }>>()
   $effect(() => {
-    if (outlineMine && !BlockPicture && decided.length > 0) void PIECES.blockPicture().then(piece => (BlockPicture = piece.default))
+    if (outlineMine && !BlockPicture && decided.length > 0) void LAZY_COMPONENTS.blockPicture().then(loaded => (BlockPicture = loaded.default))
   })
 </script>
 
@@ -60,16 +60,16 @@
 <section class="strip" aria-label={t.now.strip} tabindex="0">
   <ol {@attach slide(decided[0]?.height ?? 0)}>
     {#each decided as block, i (block.height)}
-      {@const status = shownStatus(block, view.lines.get(block.height)?.candidates)}
+      {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
       <li class={{ gap: decided[i + 1] && decided[i + 1]!.height !== block.height - 1 }}>
-        <a class="block block-frame" href={blockHref(block.hash)} data-status={status} data-mine={mineOf(block.proposer)}>
+        <a class="block block-frame" href={blockHref(block.hash)} data-status={status} data-mine={isMine(block.proposer)}>
           <span class="picture">
-            <Mark publicKey={block.proposer} size="34px" eyes="open" />
+            <Avatar publicKey={block.proposer} size="34px" eyes="open" />
             {#if outlineMine && BlockPicture}<BlockPicture height={block.height} />{/if}
           </span>
           <span class="maker struck"
-            ><Mark publicKey={block.proposer} size="20px" />
-            <span class="name" translate={mineOf(block.proposer) ? 'yes' : 'no'}>{mineOf(block.proposer) ? t.you : block.proposerName}</span></span
+            ><Avatar publicKey={block.proposer} size="20px" />
+            <span class="name" translate={isMine(block.proposer) ? 'yes' : 'no'}>{isMine(block.proposer) ? t.you : block.proposerName}</span></span
           >
           <span class="foot">
             <span class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</span>

@@ -8,22 +8,22 @@
   import { blockText, chainText } from '../i18n/chain'
   import { blockHref } from '../routes'
   import { clockTime } from '../logic/format'
-  import type { Line } from '../logic/line'
-  import { shownStatus, STATUS_ICON, votesSeen } from '../logic/blockStatus'
+  import type { ProposerRanking } from '../logic/line'
+  import { displayStatus, STATUS_ICON, hasVoteCounts } from '../logic/blockStatus'
   import { statusText } from '../logic/statusText'
   import type { TreeCell, TreeRow } from '../logic/tree'
-  import Mark from './Mark.svelte'
+  import Avatar from './Mark.svelte'
 
   /**
    * Draws the block tree with each child above its parent, newest first. Lane 0 holds the head's
    * chain, and forks are to its right.
    */
-  let { rows, lanes, lines, me }: { rows: readonly TreeRow[]; lanes: number; lines: ReadonlyMap<number, Line>; me: string | null } = $props()
+  let { rows, lanes, lines, me }: { rows: readonly TreeRow[]; lanes: number; lines: ReadonlyMap<number, ProposerRanking>; me: string | null } = $props()
 
   const ROW_PX = 64
 
   /** Returns the SVG path from the centre of a block down to its parent in the next row. */
-  function edge(cell: TreeCell): string {
+  function edgePath(cell: TreeCell): string {
     const x = cell.lane * LANE_PX + LANE_PX / 2
     const parent = (cell.parentLane ?? cell.lane) * LANE_PX + LANE_PX / 2
     return `M${x} ${ROW_PX / 2}C${x} ${ROW_PX} ${parent} ${ROW_PX} ${parent} ${ROW_PX * 1.5}`
@@ -38,11 +38,11 @@
       <div class="lanes" style:width="{lanes * LANE_PX}px">
         <svg width={lanes * LANE_PX} height={ROW_PX} aria-hidden="true">
           {#each row.cells as cell (cell.block.hash)}
-            {#if cell.parentLane !== null}<path class={{ main: cell.main, stale: cell.block.status === 'stale' }} d={edge(cell)} />{/if}
+            {#if cell.parentLane !== null}<path class={{ main: cell.main, stale: cell.block.status === 'stale' }} d={edgePath(cell)} />{/if}
           {/each}
         </svg>
         {#each row.cells as cell (cell.block.hash)}
-          {@const status = shownStatus(cell.block, lines.get(row.height)?.candidates)}
+          {@const status = displayStatus(cell.block, lines.get(row.height)?.candidates)}
           <a
             class="block-frame"
             href={blockHref(cell.block.hash)}
@@ -52,7 +52,7 @@
             aria-label="{t.block(row.height)}, {cell.block.proposerName}, {statusText(cell.block, status)}"
             title="{cell.block.proposerName}, {statusText(cell.block, status)}"
           >
-            <Mark publicKey={cell.block.proposer} size="18px" /><span class="sign" data-status={status} aria-hidden="true">{STATUS_ICON[status]}</span>
+            <Avatar publicKey={cell.block.proposer} size="18px" /><span class="sign" data-status={status} aria-hidden="true">{STATUS_ICON[status]}</span>
           </a>
         {/each}
       </div>
@@ -64,7 +64,7 @@
                 class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span
               >{/if}</span
           >
-          <span class="more muted">{votesSeen(main.block) ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight) : ''}</span>
+          <span class="more muted">{hasVoteCounts(main.block) ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight) : ''}</span>
           <span class="more muted">{main.block.transactions === null ? '' : chainText.transactions(main.block.transactions)}</span>
           <span class="more muted time">{clockTime(main.block.timestamp)}</span>
         {/if}

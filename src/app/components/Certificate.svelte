@@ -2,7 +2,7 @@
   import type { SignatureView } from '../../bridge/views'
   import { blockText } from '../i18n/chain'
   import { shortHash } from '../logic/format'
-  import Agent from './Agent.svelte'
+  import AgentLabel from './Agent.svelte'
   import Bar from './Bar.svelte'
   import CopyButton from './CopyButton.svelte'
 
@@ -22,12 +22,12 @@
    * The most signatures listed, which is plenty for a class of thirty. The weight shown still
    * covers all of them.
    */
-  const SIGNATURES_SHOWN = 100
+  const MAX_SIGNATURES_SHOWN = 100
   /**
    * When the first vote arrived, in ms by this node's clock. Null if no vote arrived as a separate
    * message.
    */
-  const first = $derived(signatures.reduce<number | null>((least, { heardAt }) => (heardAt === null ? least : Math.min(heardAt, least ?? heardAt)), null))
+  const firstReceivedAt = $derived(signatures.reduce<number | null>((earliest, { heardAt: receivedAt }) => (receivedAt === null ? earliest : Math.min(receivedAt, earliest ?? receivedAt)), null))
   const share = $derived(totalWeight > 0 ? Math.min(1, weight / totalWeight) : 0)
 </script>
 
@@ -39,11 +39,11 @@
   <details>
     <summary>{blockText.signatures(signatures.length)}</summary>
     <ul>
-      {#each signatures.slice(0, SIGNATURES_SHOWN) as signature (signature.voter)}
+      {#each signatures.slice(0, MAX_SIGNATURES_SHOWN) as signature (signature.voter)}
         <li>
-          <Agent publicKey={signature.voter} name={signature.name} /> <code class="muted">{shortHash(signature.signature, 16)}</code>
+          <AgentLabel publicKey={signature.voter} name={signature.name} /> <code class="muted">{shortHash(signature.signature, 16)}</code>
           <CopyButton text={signature.signature} what={`${blockText.field.signature}, ${signature.name}`} />
-          {#if signature.heardAt !== null && first !== null}<span class="muted small">{blockText.heard(signature.heardAt - first)}</span>{/if}
+          {#if signature.heardAt !== null && firstReceivedAt !== null}<span class="muted small">{blockText.arrival(signature.heardAt - firstReceivedAt)}</span>{/if}
         </li>
       {/each}
     </ul>

@@ -1,41 +1,41 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from '../context'
-  import { halfOf } from '../logic/ring'
+  import { firstHalfSize } from '../logic/ring'
 
   /** Buttons that inject faults into the practice room. Each has a visible effect on the ring. */
   const { session, announcer } = useApp()
 
-  const down = $derived(session.sim.nodes.flatMap((node, index) => (node.online ? [] : [{ ...node, index }])))
-  const half = $derived(halfOf(session.sim.nodes.length))
+  const offlineNodes = $derived(session.sim.nodes.flatMap((node, index) => (node.online ? [] : [{ ...node, index }])))
+  const halfSize = $derived(firstHalfSize(session.sim.nodes.length))
 
   /**
    * Takes the last online node offline, skipping the node whose view is shown so that the effect
    * stays visible.
    */
-  async function knock() {
+  async function crashNode() {
     const mine = session.sim.agents.find(a => a.mine)?.publicKey
     const index = session.sim.nodes.findLastIndex(node => node.online && node.publicKey !== mine)
     if (index < 0) return
     await session.simulation.fault({ kind: 'offline', node: index })
-    announcer.answer(t.now.knocked(session.sim.nodes[index]!.name))
+    announcer.announceNow(t.now.knocked(session.sim.nodes[index]!.name))
   }
   async function heal() {
     await session.simulation.fault({ kind: 'heal' })
-    announcer.answer(t.now.healDone)
+    announcer.announceNow(t.now.healDone)
   }
 </script>
 
 <section class="chips" aria-label={t.now.chips}>
   {#if session.sim.nodes.length > 0}
-    <button class="button" type="button" onclick={knock} disabled={down.length >= session.sim.nodes.length - 1}>{t.now.knock}</button>
-    {#each down as node (node.publicKey)}
+    <button class="button" type="button" onclick={crashNode} disabled={offlineNodes.length >= session.sim.nodes.length - 1}>{t.now.knock}</button>
+    {#each offlineNodes as node (node.publicKey)}
       <button class="button" type="button" onclick={() => session.simulation.fault({ kind: 'online', node: node.index })}>{t.now.bringBack(node.name)}</button>
     {/each}
     {#if session.sim.split}
       <button class="button" type="button" onclick={heal}>{t.now.healOne}</button>
     {:else}
-      <button class="button" type="button" onclick={() => session.simulation.fault({ kind: 'split', left: Array.from({ length: half }, (_, i) => i) })}
+      <button class="button" type="button" onclick={() => session.simulation.fault({ kind: 'split', left: Array.from({ length: halfSize }, (_, i) => i) })}
         >{t.now.split}</button
       >
     {/if}

@@ -6,8 +6,8 @@
   import { absentAuthority, presentAndMissing } from '../logic/governance'
   import { conditionOf, type Condition } from '../logic/condition'
   import { missingInPause } from '../logic/pause'
-  import { waysOut, type WayOut } from '../logic/wayOut'
-  import Why from './Why.svelte'
+  import { remediesFor, type Remedy } from '../logic/wayOut'
+  import WhyButton from './Why.svelte'
 
   /**
    * Shows the live node's most important problem, with buttons for any remedies. Storage problems
@@ -15,14 +15,14 @@
    */
   const { session, clock, overlay, router } = useApp()
   /** The screens of the "You" section. */
-  const YOURS = new Set(['agent', 'alliances', 'miner', 'node'])
+  const YOU_SCREENS = new Set(['agent', 'alliances', 'miner', 'node'])
   /** The conditions that the "Why?" panel for the room explains. */
-  const ABOUT_ROOM = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
+  const ROOM_CONDITIONS = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
   let browserOnline = $state(navigator.onLine)
 
   const condition = $derived.by((): Condition => {
     const { status, agents, chain, peers, storage, info, lastPeerAt } = session.node
-    if (!session.live || !status || session.tab.left !== null) return { kind: 'fine' }
+    if (!session.live || !status || session.tab.divergence !== null) return { kind: 'fine' }
     const lonelyMs = lastPeerAt === 0 ? 0 : Math.max(0, clock.seconds - lastPeerAt)
     return conditionOf({
       status,
@@ -31,24 +31,24 @@
       storage,
       validation: info?.validation ?? null,
       browserOnline,
-      lonelyMs,
+      noPeersMs: lonelyMs,
       sleptMs: clock.sleptMs,
       missingInPause: missingInPause(status, agents, clock.seconds)
     })
   })
   $effect(() => {
-    if (clock.sleptMs > 0 && condition.kind !== 'asleep') clock.awake()
+    if (clock.sleptMs > 0 && condition.kind !== 'asleep') clock.clearSleep()
   })
 
   /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
-  const NAMED = 4
+  const MAX_NAMES = 4
   const missing = $derived(presentAndMissing(session.node.agents).missing.map(agent => agent.name))
-  const awaited = $derived(session.node.status === null ? null : absentAuthority(session.node.status.room, session.node.agents, session.tab.ownNetwork))
-  const ways = $derived(
-    session.node.status === null ? [] : waysOut(condition, { status: session.node.status, agents: session.node.agents, ownNetwork: session.tab.ownNetwork })
+  const awaitedAuthority = $derived(session.node.status === null ? null : absentAuthority(session.node.status.room, session.node.agents, session.tab.ownNetwork))
+  const remedies = $derived(
+    session.node.status === null ? [] : remediesFor(condition, { status: session.node.status, agents: session.node.agents, ownNetwork: session.tab.ownNetwork })
   )
   /** The link target or click handler of each remedy. */
-  const ACTS: Record<WayOut, string | (() => unknown)> = {
+  const REMEDY_ACTIONS: Record<Remedy, string | (() => unknown)> = {
     reload: () => location.reload(),
     reconnect: () => session.tab.cut([]),
     'force-restart': () => (overlay.open = 'reanchor'),
@@ -58,14 +58,14 @@
     'save-key': '#/node',
     storage: '#/node'
   }
-  const DIALOGS = new Set<WayOut>(['force-restart', 'new-room', 'invite'])
-  const waiting = $derived(missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, NAMED), missing.length - NAMED))
+  const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
+  const waitingText = $derived(missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES))
   const since = $derived.by(() => {
     const stalledSince = session.node.status?.stalledSince ?? null
     return stalledSince === null ? null : whyText.time(stalledSince, clock.seconds)
   })
 
-  function sentence(c: Condition): string {
+  function describeCondition(c: Condition): string {
     switch (c.kind) {
       case 'fine':
         return ''
@@ -85,11 +85,11 @@
         return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${pauseText.missing(c.missing)} ${pauseText.resumes}`
       }
       case 'no-quorum':
-        return `${whyText.room.banner(since, c.needed - c.present, c.needed, c.weight)} ${waiting}`
+        return `${whyText.room.banner(since, c.needed - c.present, c.needed, c.weight)} ${waitingText}`
       case 'called':
         return c.reason
       case 'standstill':
-        return `${whyText.room.standstill(since ?? '')} ${awaited === null ? '' : whyText.room.waitingFor([awaited], 0)}`
+        return `${whyText.room.standstill(since ?? '')} ${awaitedAuthority === null ? '' : whyText.room.waitingFor([awaitedAuthority], 0)}`
       case 'cut':
         return text.cut(c.peers)
       case 'alone':
@@ -106,28 +106,28 @@
 
 <svelte:window ononline={() => (browserOnline = true)} onoffline={() => (browserOnline = false)} />
 
-{#if condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || YOURS.has(router.route.screen))}
+{#if condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || YOU_SCREENS.has(router.route.screen))}
   <div class="banner">
     <p>
       <span aria-hidden="true">◔</span>
-      {sentence(condition)}
-      {#if ABOUT_ROOM.has(condition.kind)}<Why about={{ about: 'room' }} />{/if}
+      {describeCondition(condition)}
+      {#if ROOM_CONDITIONS.has(condition.kind)}<WhyButton about={{ about: 'room' }} />{/if}
     </p>
     {#if condition.kind === 'fetching' && condition.sync.total > 0}
       <progress value={condition.sync.done} max={condition.sync.total} aria-label={text.fetched}></progress>
     {/if}
-    {#if ways.length > 0}
+    {#if remedies.length > 0}
       <span class="actions">
-        {#each ways as way, i (way)}
-          {@const act = ACTS[way]}
-          {#if typeof act === 'string'}
-            <a class="button" href={act} target={way === 'open-tab' ? '_blank' : null} rel={way === 'open-tab' ? 'noopener' : null}>{text.ways[way]}</a>
+        {#each remedies as remedy, i (remedy)}
+          {@const action = REMEDY_ACTIONS[remedy]}
+          {#if typeof action === 'string'}
+            <a class="button" href={action} target={remedy === 'open-tab' ? '_blank' : null} rel={remedy === 'open-tab' ? 'noopener' : null}>{text.ways[remedy]}</a>
           {:else}
             <button
               class={['button', i === 0 && condition.kind !== 'paused' && 'primary']}
               type="button"
-              onclick={act}
-              aria-haspopup={DIALOGS.has(way) ? 'dialog' : null}>{text.ways[way]}</button
+              onclick={action}
+              aria-haspopup={DIALOG_REMEDIES.has(remedy) ? 'dialog' : null}>{text.ways[remedy]}</button
             >
           {/if}
         {/each}

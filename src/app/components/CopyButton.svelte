@@ -13,7 +13,7 @@
 
   async function copy() {
     const done = await copyText(typeof text === 'string' ? text : text())
-    announcer.answer(done ? t.copied(what) : t.copyFailed)
+    announcer.announceNow(done ? t.copied(what) : t.copyFailed)
   }
 </script>
 

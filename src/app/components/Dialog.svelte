@@ -2,8 +2,8 @@
   import type { Snippet } from 'svelte'
   import { t } from '../i18n'
   import { useApp } from '../context'
-  import Mark from './Mark.svelte'
-  import Words from './Words.svelte'
+  import Avatar from './Mark.svelte'
+  import NoBreakText from './Words.svelte'
 
   interface Props {
     title: string
@@ -44,8 +44,8 @@
   <div class="body stack far">
     <header>
       <h2 id="{id}-title">
-        {#if publicKey !== null}<Mark {publicKey} />
-        {/if}<Words text={title} />
+        {#if publicKey !== null}<Avatar {publicKey} />
+        {/if}<NoBreakText text={title} />
       </h2>
       <button class="button plain icon" type="button" onclick={onclose} disabled={!closable} aria-label={t.close}>
         <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true"

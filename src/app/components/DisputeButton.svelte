@@ -11,12 +11,12 @@
   let { fact }: { fact: DisputableView } = $props()
   const { session, announcer } = useApp()
   const text = conflictText
-  let asking = $state(false)
+  let isConfirming = $state(false)
   let failure = $state('')
   /** Hides the button after submission. The fact stays on offer until the dispute is in a block. */
   let sent = $state(false)
 
-  async function bring() {
+  async function submitDispute() {
     failure = ''
     const { subject, first, second } = fact
     const result = await session.tab.submit(
@@ -28,26 +28,26 @@
       failure = result.message
       return
     }
-    asking = false
+    isConfirming = false
     sent = true
-    announcer.answer(text.brought)
+    announcer.announceNow(text.brought)
   }
 </script>
 
 {#if sent}
   <span class="small muted">{text.brought}</span>
 {:else}
-  <button class="button" type="button" aria-haspopup="dialog" aria-label={text.disputeOf(fact.subject.name)} onclick={() => (asking = true)}
+  <button class="button" type="button" aria-haspopup="dialog" aria-label={text.disputeOf(fact.subject.name)} onclick={() => (isConfirming = true)}
     >{text.dispute}</button
   >
 {/if}
-{#if asking}
-  <Dialog title={text.title} publicKey={fact.subject.publicKey} onclose={() => (asking = false)}>
+{#if isConfirming}
+  <Dialog title={text.title} publicKey={fact.subject.publicKey} onclose={() => (isConfirming = false)}>
     <p><strong translate="no">{fact.subject.name}</strong>: {text.kind[fact.kind]}</p>
     <p>{text.explain}</p>
     <p>{text.ifUpheld[fact.kind](fact.subject.name)}</p>
     <p class="small muted">{text.never}: {text.neverText}</p>
     {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-    <p class="actions"><button class="button primary" type="button" onclick={bring}>{text.bring}</button></p>
+    <p class="actions"><button class="button primary" type="button" onclick={submitDispute}>{text.bring}</button></p>
   </Dialog>
 {/if}

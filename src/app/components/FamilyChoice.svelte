@@ -2,7 +2,7 @@
   import type { FamilyRules, RoomRules } from '../../bridge/views'
   import { t } from '../i18n'
   import { familyName, modeName } from '../logic/families'
-  import Segments from './Segments.svelte'
+  import SegmentedControl from './Segments.svelte'
 
   /** Selects a family and, if it has several, one of its modes. The caller supplies the choices. */
   let { families, rules, onchoose }: { families: RoomRules['families']; rules: FamilyRules; onchoose: (rules: FamilyRules) => void } = $props()
@@ -10,14 +10,14 @@
 
   const modes = $derived(families.find(each => each.name === rules.family)?.modes ?? [])
   const mode = $derived(modes.includes(rules.mode) ? rules.mode : modes[0])
-  const first = (family: string) => families.find(each => each.name === family)?.modes[0] ?? ''
+  const firstMode = (family: string) => families.find(each => each.name === family)?.modes[0] ?? ''
 </script>
 
 <div class="choice">
-  <Segments
+  <SegmentedControl
     label={t.picker.family}
     options={families.map(({ name }) => [name, familyName(name)] as const)}
-    bind:value={() => rules.family, family => onchoose({ family, mode: first(family) })}
+    bind:value={() => rules.family, family => onchoose({ family, mode: firstMode(family) })}
   />
   {#if modes.length > 1}
     <div class="mode">

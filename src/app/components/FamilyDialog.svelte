@@ -4,7 +4,7 @@
   import { roomText } from '../i18n/room'
   import { useApp } from '../context'
   import { familyName, familyText, sameRules } from '../logic/families'
-  import { changeProgress, scheduledHeight, slowerPace, type SentChange } from '../logic/governance'
+  import { changeProgress, scheduledHeight, estimateSlowdown, type SentChange } from '../logic/governance'
   import { wholeNumber } from '../logic/typedNumber'
   import Dialog from './Dialog.svelte'
   import FamilyChoice from './FamilyChoice.svelte'
@@ -18,9 +18,9 @@
   const { clock, session } = useApp()
 
   /** The protocol allows block intervals from 0.1 s to one day. */
-  const PACE = { places: 3, least: 100n, most: 86_400_000n, says: roomText.family.badPace }
+  const INTERVAL_RULE = { places: 3, min: 100n, most: 86_400_000n, says: roomText.family.badPace }
   /** The chain stores each parameter in four bytes. */
-  const PARAMETER = wholeNumber(0, 2 ** 32 - 1)
+  const PARAMETER_RULE = wholeNumber(0, 2 ** 32 - 1)
 
   const status = $derived(session.node.status)
   const room = $derived(status?.room)
@@ -34,14 +34,14 @@
    */
   const changes = $state<Record<string, number | null>>({})
   const parameters = $derived(room?.families.find(({ name }) => name === rules.family)?.parameters ?? {})
-  const set = $derived(
+  const changedParameters = $derived(
     Object.fromEntries(
       Object.entries(changes).flatMap(([name, value]) => (name in parameters && value !== null && value !== parameters[name] ? [[name, value]] : []))
     )
   )
   // The `daily` parameter ties blocks to the time of day. Only one family has it.
-  const isDaily = $derived((set['daily'] ?? parameters['daily']) === 1)
-  const slower = $derived(status && room && paceMs !== null ? slowerPace(room, status.height, clock.seconds, { family: rules.family, paceMs, isDaily }) : null)
+  const isDaily = $derived((changedParameters['daily'] ?? parameters['daily']) === 1)
+  const slowdown = $derived(status && room && paceMs !== null ? estimateSlowdown(room, status.height, clock.seconds, { family: rules.family, paceMs, isDaily }) : null)
   let error = $state('')
   let sent = $state.raw<SentChange | null>(null)
   let fromHeight = $state<number | null>(null)
@@ -54,11 +54,11 @@
   async function send(event: SubmitEvent) {
     event.preventDefault()
     if (!status || !room || paceMs === null) return
-    const unchanged = sameRules(rules, status) && paceMs === room.blockIntervalMs && Object.keys(set).length === 0
+    const unchanged = sameRules(rules, status) && paceMs === room.blockIntervalMs && Object.keys(changedParameters).length === 0
     error = unchanged ? roomText.family.same : ''
     if (error !== '') return
     const { family, mode } = rules
-    const result = await session.tab.submit({ kind: 'configure', family, mode, blockIntervalMs: paceMs, parameters: { ...parameters, ...set } })
+    const result = await session.tab.submit({ kind: 'configure', family, mode, blockIntervalMs: paceMs, parameters: { ...parameters, ...changedParameters } })
     if (!result.ok) error = result.message
     else [sent, fromHeight] = [{ rules, atHeight: status.height }, null]
   }
@@ -103,11 +103,11 @@
       <p>{familyText(rules).rule}</p>
       <div class="pace">
         <label for="pace">{roomText.family.pace}</label>
-        <NumberInput id="pace" rule={PACE} value={paceMs} onvalue={typed => (paceMs = typed)} />
+        <NumberInput id="pace" rule={INTERVAL_RULE} value={paceMs} onvalue={typed => (paceMs = typed)} />
       </div>
-      {#if slower && paceMs !== null}
-        {@const text = roomText.family.slower[slower.isPrompt ? 'prompt' : 'late']}
-        <p>{slower.firstAt === null ? text.any(paceMs) : text.daily(slower.firstAt, slower.firstAt - clock.seconds)} {text.back(paceMs, slower.back)}</p>
+      {#if slowdown && paceMs !== null}
+        {@const text = roomText.family.slower[slowdown.isPrompt ? 'prompt' : 'late']}
+        <p>{slowdown.firstAt === null ? text.any(paceMs) : text.daily(slowdown.firstAt, slowdown.firstAt - clock.seconds)} {text.back(paceMs, slowdown.revertBlocks)}</p>
       {/if}
       <details>
         <summary>{roomText.family.parameters}</summary>
@@ -116,7 +116,7 @@
           {#each Object.entries(parameters) as [name, value] (`${rules.family}/${name}`)}
             <label
               ><code>{name}</code><NumberInput
-                rule={PARAMETER}
+                rule={PARAMETER_RULE}
                 placeholder={String(value)}
                 value={changes[name] ?? null}
                 onvalue={typed => (changes[name] = typed)}

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { blockHref } from '../routes'
-  import { EVENT_SIGN, feedRows, linkParts, type FeedFilter } from '../logic/feed'
+  import { EVENT_ICON, feedRows, linkParts, type FeedFilter } from '../logic/feed'
   import { clockTime } from '../logic/format'
   import type { NodeState } from '../state/nodeState.svelte'
-  import { Seen } from '../state/seen.svelte'
-  import Segments from './Segments.svelte'
+  import { ElementVisibility } from '../state/seen.svelte'
+  import SegmentedControl from './Segments.svelte'
 
   /**
    * Lists the node's events, with a filter. `wallClock` is false in the simulation, where the clock
@@ -17,11 +17,11 @@
    * The number of rows that fill the box. Further rows are rendered only while the box is visible,
    * because browsers also lay out and paint content that is scrolled out of view.
    */
-  const BOX_ROWS = 7
+  const ROWS_IN_BOX = 7
 
-  const seen = new Seen()
+  const visibility = new ElementVisibility()
   let filter = $state<FeedFilter>('all')
-  const rows = $derived(feedRows(view.events, filter).slice(0, seen.now ? Infinity : BOX_ROWS))
+  const rows = $derived(feedRows(view.events, filter).slice(0, visibility.isVisible ? Infinity : ROWS_IN_BOX))
   const filters = [
     ['all', t.now.filters.all],
     ['blocks', t.now.filters.blocks],
@@ -34,16 +34,16 @@
 <section class="card feed stack wide" aria-label={t.now.feed}>
   <header class="flow apart">
     <h2>{t.now.feed}</h2>
-    <Segments label={t.now.feedFilter} options={filters} bind:value={filter} />
+    <SegmentedControl label={t.now.feedFilter} options={filters} bind:value={filter} />
   </header>
   <!-- A scrollable region must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="rows" role="group" aria-label={t.now.feed} tabindex="0" {@attach seen.watch}>
+  <div class="rows" role="group" aria-label={t.now.feed} tabindex="0" {@attach visibility.watch}>
     <ol>
       {#each rows as event (event.seq)}
         {@const linked = linkParts(event)}
         <li class={event.kind}>
-          <span class="sign" aria-hidden="true">{EVENT_SIGN[event.kind]}</span>
+          <span class="sign" aria-hidden="true">{EVENT_ICON[event.kind]}</span>
           {#if linked}<span class="text">{linked.before}<a href={blockHref(event.hash!)}>{linked.label}</a>{linked.after}</span>{:else}<span class="text"
               >{event.text}</span
             >{/if}

@@ -27,53 +27,53 @@
     ally: () => '#/alliances'
   }
   const href = $derived(step === null ? '' : HREFS[step]())
-  const there = $derived(step !== 'votes' && step !== null && parseRoute(href).screen === route.screen)
+  const isOnStepScreen = $derived(step !== 'votes' && step !== null && parseRoute(href).screen === route.screen)
   const hint = $derived.by(() => {
     if (step === 'meme' && guide.progress.meme !== null) return guideText.memeWaits
     if (step !== 'ally') return text?.todo ?? ''
     if (guide.progress.ally !== null) return guideText.allyWaits
-    return session.live && session.node.agents.length < 2 ? guideText.nobody : steps.ally.todo
+    return session.live && session.node.agents.length < 2 ? guideText.noOtherAgents : steps.ally.todo
   })
 
   let memeThere = $state(false)
-  const wantsMeme = $derived(session.live && guide.progress.passed.meme !== 'done' ? guide.progress.meme : null)
-  const wantsAlly = $derived(session.live && guide.progress.ally !== null && guide.progress.passed.ally !== 'done')
+  const awaitedMemeId = $derived(session.live && guide.progress.passed.meme !== 'done' ? guide.progress.meme : null)
+  const awaitsAlly = $derived(session.live && guide.progress.ally !== null && guide.progress.passed.ally !== 'done')
   const headHash = $derived(session.node.status?.headHash)
 
   // Pass each transaction that the user submits to the guide.
   $effect(() => {
-    const { wish } = session.tab
-    if (wish === null) return
-    if (wish.kind !== 'meme') return untrack(() => guide.notice(wish, null))
-    void session.tab.ask(api => api.inspectMeme(wish.draft)).then(result => guide.notice(wish, result.ok ? result.value.id : null))
+    const { lastIntent: intent } = session.tab
+    if (intent === null) return
+    if (intent.kind !== 'meme') return untrack(() => guide.trackIntent(intent, null))
+    void session.tab.ask(api => api.inspectMeme(intent.draft)).then(result => guide.trackIntent(intent, result.ok ? result.value.id : null))
   })
   $effect(() => {
     void headHash
-    if (wantsMeme !== null) void session.tab.ask(api => api.meme(wantsMeme)).then(result => (memeThere = result.ok))
+    if (awaitedMemeId !== null) void session.tab.ask(api => api.meme(awaitedMemeId)).then(result => (memeThere = result.ok))
   })
-  $effect(() => (wantsAlly ? session.tab.social.begin() : undefined))
+  $effect(() => (awaitsAlly ? session.tab.social.subscribe() : undefined))
   $effect(() => {
     const facts = {
       agent: session.live ? session.node.agent : null,
       shownBlock: route.screen === 'block' ? route.id : null,
-      memeThere,
+      isMemeOnChain: memeThere,
       alliances: session.node.social?.alliances ?? null
     }
     untrack(() => {
-      const done = guide.look(facts).at(-1)
-      if (done !== undefined) announcer.answer(steps[done].done)
+      const done = guide.update(facts).at(-1)
+      if (done !== undefined) announcer.announceNow(steps[done].done)
     })
   })
 
   function leave() {
     session.settings.change({ guided: false })
-    announcer.answer(guideText.left)
+    announcer.announceNow(guideText.left)
   }
   function close() {
     guide.restart()
     session.settings.change({ guided: false })
   }
-  const markOf = (each: GuideStep) => guide.progress.passed[each] ?? (each === step ? 'current' : 'open')
+  const statusOf = (each: GuideStep) => guide.progress.passed[each] ?? (each === step ? 'current' : 'open')
 </script>
 
 <section class="card stack" aria-label={guideText.label}>
@@ -85,7 +85,7 @@
         <p>{hint}</p>
       </div>
       <div class="actions">
-        {#if !there}<a class="button primary" {href}>{text.go}</a>{/if}
+        {#if !isOnStepScreen}<a class="button primary" {href}>{text.go}</a>{/if}
         {#if step === 'ally' && session.live && session.node.agents.length < 2}
           <button class="button" type="button" onclick={() => (overlay.open = 'invite')}>{guideText.invite}</button>
         {/if}
@@ -108,10 +108,10 @@
     <summary class="muted small">{guideText.all}</summary>
     <ol class="stack">
       {#each GUIDE_STEPS as each (each)}
-        {@const mark = markOf(each)}
-        <li class={mark} aria-current={each === step ? 'step' : undefined}>
-          <span class="mark" aria-hidden="true">{mark === 'done' ? '✓' : mark === 'skipped' ? '–' : GUIDE_STEPS.indexOf(each) + 1}</span>
-          <span>{steps[each].name} <span class="muted small">{guideText.mark[mark]}</span></span>
+        {@const stepStatus = statusOf(each)}
+        <li class={stepStatus} aria-current={each === step ? 'step' : undefined}>
+          <span class="mark" aria-hidden="true">{stepStatus === 'done' ? '✓' : stepStatus === 'skipped' ? '–' : GUIDE_STEPS.indexOf(each) + 1}</span>
+          <span>{steps[each].name} <span class="muted small">{guideText.stepState[stepStatus]}</span></span>
           {#if each === 'votes' && guide.progress.block !== null}<a href={blockHref(guide.progress.block)}>{steps.votes.go}</a>{/if}
         </li>
       {/each}

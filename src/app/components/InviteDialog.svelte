@@ -5,7 +5,7 @@
   import { inviteText } from '../i18n/invite'
   import { useApp } from '../context'
   import { roomHref } from '../routes'
-  import { roomRelays } from '../logic/roomRelays'
+  import { inviteRelays } from '../logic/roomRelays'
   import CopyButton from './CopyButton.svelte'
   import Dialog from './Dialog.svelte'
   import QrCode from './QrCode.svelte'
@@ -17,26 +17,26 @@
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
 
-  const relays = $derived(roomRelays(session.settings.room?.relays ?? [], session.tab.server?.relays ?? [], session.node.info))
-  let wanted = $state(false)
+  const relays = $derived(inviteRelays(session.settings.room?.relays ?? [], session.tab.server?.relays ?? [], session.node.info))
+  let includesCheckpoint = $state(false)
   let checkpoint = $state.raw<SharedCheckpoint | null>(null)
-  let refused = $state('')
+  let checkpointError = $state('')
   const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 0)
 
-  async function choose() {
+  async function updateCheckpoint() {
     checkpoint = null
-    refused = ''
-    if (!wanted) return
-    const found = await session.tab.ask(api => api.checkpoint())
+    checkpointError = ''
+    if (!includesCheckpoint) return
+    const result = await session.tab.ask(api => api.checkpoint())
     // The user may have cleared the checkbox during the request.
-    if (!wanted) return
-    if (found.ok) checkpoint = found.value
-    else refused = found.message
+    if (!includesCheckpoint) return
+    if (result.ok) checkpoint = result.value
+    else checkpointError = result.message
   }
   const link = $derived(`${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`)
   const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
   /** The page's address alone is enough to join if its server belongs to this network. */
-  const typed = $derived(
+  const shortAddress = $derived(
     !thisDeviceOnly && session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId
       ? `${location.host}${location.pathname.replace(/\/$/, '')}`
       : null
@@ -51,17 +51,17 @@
     </div>
   {:else}<p>{inviteText.intro}</p>{/if}
   <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
-  {#if typed !== null}<p class="typed">{inviteText.typed} <strong translate="no">{typed}</strong></p>{/if}
+  {#if shortAddress !== null}<p class="typed">{inviteText.typed} <strong translate="no">{shortAddress}</strong></p>{/if}
   <p class="link"><code>{link}</code></p>
   <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
-  <label class="check"><input type="checkbox" bind:checked={wanted} onchange={choose} aria-describedby="checkpoint-note" /> {checkpointText.share}</label>
+  <label class="check"><input type="checkbox" bind:checked={includesCheckpoint} onchange={updateCheckpoint} aria-describedby="checkpoint-note" /> {checkpointText.share}</label>
   <div id="checkpoint-note" class="stack small muted">
     <p>{checkpointText.shareNote}</p>
     {#if checkpoint}
       <p class="told">{checkpointText.shared(checkpoint.height, checkpoint.hash)}</p>
       <p>{checkpointText.meaning}</p>
       <p>{checkpointText.until(checkpoint.keptBlocks, checkpoint.keptBlocks * intervalMs)}</p>
-    {:else if refused !== ''}<p class="error" role="alert">{refused}</p>{:else if wanted}<p>{checkpointText.looking}</p>{/if}
+    {:else if checkpointError !== ''}<p class="error" role="alert">{checkpointError}</p>{:else if includesCheckpoint}<p>{checkpointText.looking}</p>{/if}
   </div>
   {#if relays.length === 0}<p class="muted">{inviteText.noRelay}</p>{/if}
 </Dialog>

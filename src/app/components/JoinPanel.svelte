@@ -1,8 +1,8 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from '../context'
-  import { PIECES } from '../pieces'
-  import { reportText } from '../report'
+  import { LAZY_COMPONENTS } from '../pieces'
+  import { buildDiagnosticReport } from '../report'
   import type { StartStep } from '../state/node/thisTab.svelte'
   import CopyButton from './CopyButton.svelte'
 
@@ -17,10 +17,10 @@
   const SLOW_MS = 5000
   /** Waiting keeps the user's agent, so the alternative appears only after a long wait. */
   const OFFER_TEMPORARY_MS = 15_000
-  const at = $derived(STEPS.indexOf(session.tab.step))
-  const waited = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
+  const stepIndex = $derived(STEPS.indexOf(session.tab.step))
+  const waitedMs = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
   /** A light node follows the real room and neither makes blocks nor votes. */
-  function watch() {
+  function joinAsLightNode() {
     session.settings.change({ role: 'light' })
     void session.tab.join()
   }
@@ -38,41 +38,41 @@
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
-    {#await PIECES.door() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    {#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm />{/await}
     <button class="button primary big" type="button" onclick={() => session.tab.join()}>{t.now.join}</button>
-    <button class="button plain" type="button" onclick={watch}>{t.now.watch}</button>
+    <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
   </div>
 {:else if session.tab.phase === 'starting'}
   <section class="card steps" aria-label={t.start.heading}>
     <h2>{t.start.heading}</h2>
     <ol class="stack wide">
       {#each STEPS as step, i (step)}
-        <li class={{ done: i < at, active: i === at }} aria-current={i === at ? 'step' : undefined}>
-          <span class="mark" aria-hidden="true">{i < at ? '✓' : i + 1}</span>
+        <li class={{ done: i < stepIndex, active: i === stepIndex }} aria-current={i === stepIndex ? 'step' : undefined}>
+          <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : i + 1}</span>
           <span
-            >{t.start.steps[step]}{#if i < at}<span class="visually-hidden">: {t.start.done}</span>{/if}
-            {#if i === at && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
-            {#if i === at && waited >= SLOW_MS}<span class="muted small below">{t.start.slow[step]} {t.start.elapsed(waited)}.</span>{/if}
+            >{t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
+            {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
+            {#if i === stepIndex && waitedMs >= SLOW_MS}<span class="muted small below">{t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span>{/if}
           </span>
         </li>
       {/each}
     </ol>
-    {#if waited >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
+    {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
   </section>
 {:else if session.tab.phase === 'failed' && session.tab.key.locked}
   {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}<UnlockPanel agent={session.tab.key.locked} />{/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
   <section class="card failed stack wide" aria-label={t.start.failed}>
     <h2>{t.start.failed}</h2>
-    <p>{overlay.lacks > 0 ? t.screenFailed : session.tab.failure.message}</p>
-    {#if session.tab.failure.code === 'bad-name'}{#await PIECES.door() then { default: JoinClassForm }}<JoinClassForm />{/await}{/if}
+    <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
+    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm />{/await}{/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}
         <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>
       {:else if session.tab.failure.code !== 'bad-name'}
         <button class="button primary" type="button" onclick={() => session.tab.join()}>{t.start.retry}</button>
       {/if}
-      <CopyButton text={() => reportText(session, clock)} what={t.start.reportName} label={t.start.report} />
+      <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
     </div>
     {@render temporary()}
   </section>

@@ -4,7 +4,7 @@
   import { proofLinkText } from '../i18n/proofLink'
   import { roleText } from '../i18n/role'
   import { useApp } from '../context'
-  import { amountText } from '../logic/amount'
+  import { formatAmount } from '../logic/amount'
   import { saveFile } from '../saveFile'
   import ProofLink from './ProofLink.svelte'
 
@@ -17,10 +17,10 @@
   const me = $derived(session.node.me)
 
   const isUrgent = $derived(status?.reasonCode === 'fork' || session.node.info?.light?.checkpoint?.trouble != null)
-  const way = $derived(session.node.info?.light ?? null)
-  const trust = $derived.by(() => {
+  const lightInfo = $derived(session.node.info?.light ?? null)
+  const trustText = $derived.by(() => {
     const { genesis, link, waiting } = checkpointText.trust
-    const checkpoint = way?.checkpoint
+    const checkpoint = lightInfo?.checkpoint
     return checkpoint ? (checkpoint.begun ? link : waiting)(checkpoint.height, checkpoint.hash) : genesis
   })
 
@@ -33,7 +33,7 @@
   async function saveFork() {
     const result = await session.tab.ask(api => api.prove('fork'))
     if (result.ok) saveFile(forkText.file, result.value)
-    announcer.answer(result.ok ? forkText.saved : result.message)
+    announcer.announceNow(result.ok ? forkText.saved : result.message)
   }
 </script>
 
@@ -42,20 +42,20 @@
     <div>
       <h2>{roleText.watching}</h2>
       <p>{roleText.takePart}</p>
-      <p hidden={way?.checkpoint?.begun === false}>
+      <p hidden={lightInfo?.checkpoint?.begun === false}>
         {status && status.finalHeight > 0 ? roleText.verified(status.finalHeight) : roleText.waiting}
         {#if status && status.finalHeight > 0}<ProofLink subject="head" what={proofLinkText.head} />{/if}
       </p>
       {#if me}<p>
-          {roleText.balance}: <strong>{amountText(me.balance)}</strong><ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} />
+          {roleText.balance}: <strong>{formatAmount(me.balance)}</strong><ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} />
         </p>{/if}
       {#if status?.reasonCode === 'fork'}
         <p role="alert"><strong>{forkText.alarm}</strong></p>
         <p><button class="button" type="button" onclick={saveFork}>{forkText.save}</button></p>
       {/if}
-      {#if way}<p class="small">{trust}</p>{/if}
-      {#if way?.checkpoint?.trouble}
-        <p role="alert"><strong>{way.checkpoint.trouble.message}</strong></p>
+      {#if lightInfo}<p class="small">{trustText}</p>{/if}
+      {#if lightInfo?.checkpoint?.trouble}
+        <p role="alert"><strong>{lightInfo.checkpoint.trouble.message}</strong></p>
         <p><button class="button" type="button" onclick={beginAtGenesis}>{checkpointText.fromGenesis}</button></p>
       {/if}
     </div>

@@ -2,19 +2,19 @@
   import type { Candidate, FamilyRules } from '../../bridge/views'
   import { t } from '../i18n'
   import { familyText } from '../logic/families'
-  import { knownBeforehand } from '../logic/line'
-  import Agent from './Agent.svelte'
-  import Sideways from './Sideways.svelte'
+  import { isKnownInAdvance } from '../logic/line'
+  import AgentLabel from './Agent.svelte'
+  import HorizontalScroll from './Sideways.svelte'
 
   /** Lists the candidate proposers for one height, best rank first, with the outcome for each. */
   let { candidates, rules, winner, decided }: { candidates: readonly Candidate[]; rules: FamilyRules; winner: string | null; decided: boolean } = $props()
 
   /** A longer ranking is truncated, because only the top ranks decide the winner. */
-  const PLACES_SHOWN = 100
-  const line = $derived([...candidates].sort((a, b) => a.rank - b.rank).slice(0, PLACES_SHOWN))
+  const MAX_ROWS = 100
+  const ranking = $derived([...candidates].sort((a, b) => a.rank - b.rank).slice(0, MAX_ROWS))
 
-  const words = $derived(familyText(rules, candidates))
-  const ticketed = $derived(knownBeforehand(candidates))
+  const text = $derived(familyText(rules, candidates))
+  const showsTickets = $derived(isKnownInAdvance(candidates))
 
   function outcome(candidate: Candidate): string {
     if (candidate.proposer === winner) return t.outcome.won
@@ -24,30 +24,30 @@
   }
 </script>
 
-<Sideways label={t.inLine}>
+<HorizontalScroll label={t.inLine}>
   <table>
     <thead>
       <tr>
-        <th scope="col">{t.now.column.place}</th><th scope="col">{t.now.column.node}</th>{#if ticketed}<th scope="col">{words.ticket}</th>{/if}<th scope="col"
+        <th scope="col">{t.now.column.place}</th><th scope="col">{t.now.column.node}</th>{#if showsTickets}<th scope="col">{text.ticket}</th>{/if}<th scope="col"
           >{t.now.column.votes}</th
         ><th scope="col"><span class="visually-hidden">{t.now.column.state}</span></th>
       </tr>
     </thead>
     <tbody>
-      {#each line as candidate, place (candidate.proposer)}
+      {#each ranking as candidate, index (candidate.proposer)}
         <tr class={{ won: candidate.proposer === winner }}>
-          <td>{place + 1}</td>
-          <td><Agent publicKey={candidate.proposer} name={candidate.name} /></td>
-          {#if ticketed}<td><code>{candidate.ticket}</code></td>{/if}
+          <td>{index + 1}</td>
+          <td><AgentLabel publicKey={candidate.proposer} name={candidate.name} /></td>
+          {#if showsTickets}<td><code>{candidate.ticket}</code></td>{/if}
           <td>{candidate.votes}</td>
           <td class="small">{outcome(candidate)}</td>
         </tr>
       {:else}
-        <tr><td class="muted" colspan="5">{words.emptyLine}</td></tr>
+        <tr><td class="muted" colspan="5">{text.emptyLine}</td></tr>
       {/each}
     </tbody>
   </table>
-</Sideways>
+</HorizontalScroll>
 
 <style>
   .won {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useApp } from '../context'
-  import type { Mark as AvatarData } from '../marks/marks'
+  import type { Avatar as AvatarData } from '../marks/marks'
 
   /**
    * A node's avatar. Eyes need a size of at least 28 px, so callers omit them on smaller avatars.
@@ -10,7 +10,7 @@
     known,
     size = '1.15em',
     eyes = 'none',
-    look = [0, 0.3]
+    gaze = [0, 0.3]
   }: {
     publicKey?: string
     /** The avatar to draw, for pages that have no node to look it up by public key. */
@@ -22,21 +22,21 @@
      */
     eyes?: 'none' | 'open' | 'closed' | 'crossed'
     /** The offset of the pupils to the right and down, where 1 is the rim of the eye. */
-    look?: readonly [x: number, y: number]
+    gaze?: readonly [x: number, y: number]
   } = $props()
   // svelte-ignore state_referenced_locally
   const app = known ? null : useApp()
-  const mark = $derived(known ?? app!.session.view.markOf(publicKey))
-  const [middle, y, apart, radius] = $derived(mark.outline.eyes)
+  const avatar = $derived(known ?? app!.session.view.avatarOf(publicKey))
+  const [centreX, y, eyeOffset, radius] = $derived(avatar.outline.eyes)
 </script>
 
-<svg viewBox="0 0 24 24" aria-hidden="true" style:width={size} style:height={size} style:--fill={mark.fill}>
-  <path class="body" d={mark.outline.path} />
+<svg viewBox="0 0 24 24" aria-hidden="true" style:width={size} style:height={size} style:--fill={avatar.fill}>
+  <path class="body" d={avatar.outline.path} />
   {#if eyes !== 'none'}
-    {#each [middle - apart, middle + apart] as x (x)}
+    {#each [centreX - eyeOffset, centreX + eyeOffset] as x (x)}
       {#if eyes === 'open'}
         <circle class="white" cx={x} cy={y} r={radius} />
-        <circle cx={x + look[0] * radius * 0.4} cy={y + look[1] * radius * 0.4} r={radius * 0.55} />
+        <circle cx={x + gaze[0] * radius * 0.4} cy={y + gaze[1] * radius * 0.4} r={radius * 0.55} />
       {:else if eyes === 'closed'}
         <path class="line" d="M{x - radius * 0.85} {y}q{radius * 0.85} {radius * 0.9} {radius * 1.7} 0" />
       {:else}
@@ -44,7 +44,7 @@
       {/if}
     {/each}
   {/if}
-  {#if mark.mouth}<circle cx={middle} cy={y + radius + 2.2} r="1.3" />{/if}
+  {#if avatar.mouth}<circle cx={centreX} cy={y + radius + 2.2} r="1.3" />{/if}
 </svg>
 
 <style>

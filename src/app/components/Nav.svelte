@@ -1,25 +1,25 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from '../context'
-  import { ENTRIES, entryOf } from '../screenTable'
-  import Mark from './Mark.svelte'
+  import { NAV_ENTRIES, navEntryOf } from '../screenTable'
+  import Avatar from './Mark.svelte'
 
   /**
    * The main navigation, with six entries. On a phone it is a bottom bar and "You" is in the
    * header. In a wide window, all entries are in the header.
    */
   const { router, session } = useApp()
-  const current = $derived(entryOf(router.route.screen))
+  const current = $derived(navEntryOf(router.route.screen))
   const me = $derived(session.live ? session.node.me : null)
 </script>
 
-{#snippet way(entry: (typeof ENTRIES)[number])}
+{#snippet navLink(entry: (typeof NAV_ENTRIES)[number])}
   <a
     class={entry.name}
-    href={entry.places[0].href}
-    aria-current={entry === current ? (entry.places[0].screen === router.route.screen ? 'page' : 'true') : undefined}
+    href={entry.links[0].href}
+    aria-current={entry === current ? (entry.links[0].screen === router.route.screen ? 'page' : 'true') : undefined}
   >
-    {#if entry.name === 'you' && me}<Mark publicKey={me.publicKey} size="26px" />{:else}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={entry.icon} /></svg
+    {#if entry.name === 'you' && me}<Avatar publicKey={me.publicKey} size="26px" />{:else}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={entry.icon} /></svg
       >{/if}
     {t.nav[entry.name]}
   </a>
@@ -27,9 +27,9 @@
 
 <nav aria-label={t.nav.label}>
   <ul>
-    {#each ENTRIES.slice(0, -1) as entry (entry.name)}<li>{@render way(entry)}</li>{/each}
+    {#each NAV_ENTRIES.slice(0, -1) as entry (entry.name)}<li>{@render navLink(entry)}</li>{/each}
   </ul>
-  {@render way(ENTRIES.at(-1)!)}
+  {@render navLink(NAV_ENTRIES.at(-1)!)}
 </nav>
 
 <style>

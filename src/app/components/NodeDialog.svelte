@@ -5,16 +5,16 @@
   import { shortHash } from '../logic/format'
   import type { RingNode } from '../logic/ring'
   import CopyButton from './CopyButton.svelte'
-  import WithSomebody from '../live/WithSomebody.svelte'
+  import PeerActions from '../live/WithSomebody.svelte'
   import Dialog from './Dialog.svelte'
 
   /** Shows the identity and status of one node on the ring, and the actions available for it. */
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
   const { session, announcer } = useApp()
 
-  async function power() {
+  async function toggleOnline() {
     await session.simulation.fault({ kind: node.online ? 'offline' : 'online', node: node.index! })
-    if (node.online) announcer.answer(t.now.knocked(node.name))
+    if (node.online) announcer.announceNow(t.now.knocked(node.name))
     onclose()
   }
   async function focus() {
@@ -29,11 +29,11 @@
 </script>
 
 <Dialog title={node.name} publicKey={node.publicKey} {onclose}>
-  {#if session.live && !node.mine && node.index === null}<WithSomebody {node} {onclose} />{/if}
+  {#if session.live && !node.mine && node.index === null}<PeerActions {node} {onclose} />{/if}
   <dl class="stack">
     <div>
-      <dt>{t.now.mark}</dt>
-      <dd>{session.view.markOf(node.publicKey).outline.name}</dd>
+      <dt>{t.now.avatar}</dt>
+      <dd>{session.view.avatarOf(node.publicKey).outline.name}</dd>
     </div>
     <div>
       <dt>{t.now.column.state}</dt>
@@ -58,7 +58,7 @@
   </dl>
   {#if node.index !== null}
     <div class="flow">
-      <button class="button" type="button" onclick={power}>{node.online ? practiceText.takeOffline : practiceText.takeOnline}</button>
+      <button class="button" type="button" onclick={toggleOnline}>{node.online ? practiceText.takeOffline : practiceText.takeOnline}</button>
       {#if node.mine}<p class="muted">{practiceText.watchingFrom}</p>{:else if node.online}<button class="button" type="button" onclick={focus}
           >{practiceText.watchFrom}</button
         >{/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from '../context'
-  import { RING_TABLE_ROWS, type RingNode } from '../logic/ring'
-  import Agent from './Agent.svelte'
+  import { MAX_RING_TABLE_ROWS, type RingNode } from '../logic/ring'
+  import AgentLabel from './Agent.svelte'
 
   /** Lists the ring's nodes in a table, with the details that do not fit on the ring. */
   let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (node: RingNode) => void } = $props()
@@ -27,11 +27,11 @@
       </tr>
     </thead>
     <tbody>
-      {#each nodes.slice(0, RING_TABLE_ROWS) as node (node.publicKey)}
+      {#each nodes.slice(0, MAX_RING_TABLE_ROWS) as node (node.publicKey)}
         <tr>
           <td
             ><button class="button plain" type="button" onclick={() => onpick(node)} aria-label={t.now.openNode(node.name)}
-              ><Agent publicKey={node.publicKey} name={node.name} mine={node.mine && session.live} /></button
+              ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine && session.live} /></button
             ></td
           >
           <td>{stateOf(node)}</td><td>{height(node.headHeight)}</td><td>{height(node.finalHeight)}</td>
@@ -41,7 +41,7 @@
     </tbody>
   </table>
 </div>
-{#if nodes.length > RING_TABLE_ROWS}<p class="muted small">{t.now.nodesCapped(RING_TABLE_ROWS, nodes.length)}</p>{/if}
+{#if nodes.length > MAX_RING_TABLE_ROWS}<p class="muted small">{t.now.nodesCapped(MAX_RING_TABLE_ROWS, nodes.length)}</p>{/if}
 
 <style>
   .table {

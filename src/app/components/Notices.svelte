@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Student from '../classroom/Student.svelte'
+  import StudentPanel from '../classroom/Student.svelte'
   import ConditionBanner from './ConditionBanner.svelte'
 
   /**
@@ -11,4 +11,4 @@
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->
 {#if !hidesBanner}<ConditionBanner />{/if}
-<Student bind:hidesBanner />
+<StudentPanel bind:hidesBanner />

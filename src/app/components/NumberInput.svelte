@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements'
-  import { plainNumber, readNumber, type NumberRule } from '../logic/typedNumber'
+  import { formatForInput, parseNumber, type NumberRule } from '../logic/typedNumber'
 
   /**
    * A number field for forms. It shows its error below the input and blocks submission through the
@@ -29,27 +29,27 @@
    * matches.
    */
   let typed = $state.raw<{ text: string; value: number | null } | null>(null)
-  const own = $derived(typed !== null && typed.value === value ? typed.text : null)
-  const error = $derived(own === null ? '' : errorOf(own))
+  const typedText = $derived(typed !== null && typed.value === value ? typed.text : null)
+  const error = $derived(typedText === null ? '' : errorOf(typedText))
 
   $effect(() => input?.setCustomValidity(error))
 
-  const isLeftOut = (text: string) => optional && text.trim() === ''
+  const isOmitted = (text: string) => optional && text.trim() === ''
   function errorOf(text: string): string {
-    const read = readNumber(text, rule)
-    return read.ok || isLeftOut(text) ? '' : read.message
+    const parsed = parseNumber(text, rule)
+    return parsed.ok || isOmitted(text) ? '' : parsed.message
   }
 
   /** Suppresses the browser's validation bubble, which would cover the error below the field. */
-  function point(event: Event & { currentTarget: HTMLInputElement }) {
+  function focusFirstInvalid(event: Event & { currentTarget: HTMLInputElement }) {
     event.preventDefault()
     const { currentTarget } = event
     if (currentTarget.form?.querySelector('input:invalid') === currentTarget) currentTarget.focus()
   }
 
-  function take(text: string) {
-    const read = readNumber(text, rule)
-    onvalue(read.ok ? Number(read.value) : null)
+  function handleInput(text: string) {
+    const parsed = parseNumber(text, rule)
+    onvalue(parsed.ok ? Number(parsed.value) : null)
     typed = { text, value }
   }
 </script>
@@ -59,11 +59,11 @@
   bind:this={input}
   inputmode="decimal"
   autocomplete="off"
-  value={own ?? (value === null ? '' : plainNumber(BigInt(value), rule.places))}
+  value={typedText ?? (value === null ? '' : formatForInput(BigInt(value), rule.places))}
   aria-invalid={error !== ''}
   aria-describedby={[rest['aria-describedby'], error === '' ? '' : errorId].filter(Boolean).join(' ') || undefined}
-  oninvalid={point}
-  oninput={event => take(event.currentTarget.value)}
+  oninvalid={focusFirstInvalid}
+  oninput={event => handleInput(event.currentTarget.value)}
   onblur={() => error === '' && (typed = null)}
 />
 {#if error !== ''}<span id={errorId} class="error small" role="alert">{error}</span>{/if}

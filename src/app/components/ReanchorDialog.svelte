@@ -2,7 +2,7 @@
   import { t } from '../i18n'
   import { pauseText } from '../i18n/pause'
   import { useApp } from '../context'
-  import { presentAndMissing, quorumGone } from '../logic/governance'
+  import { presentAndMissing, isQuorumLost } from '../logic/governance'
   import { isSilentAuthority } from '../logic/silentAuthority'
   import Dialog from './Dialog.svelte'
 
@@ -12,11 +12,11 @@
 
   const text = pauseText.restart
   const status = $derived(session.node.status)
-  const people = $derived(presentAndMissing(session.node.agents))
-  const missing = $derived((status?.paused ?? people).missing)
-  const present = $derived(people.present.filter(agent => !missing.some(({ publicKey }) => publicKey === agent.publicKey)))
+  const attendance = $derived(presentAndMissing(session.node.agents))
+  const missing = $derived((status?.paused ?? attendance).missing)
+  const present = $derived(attendance.present.filter(agent => !missing.some(({ publicKey }) => publicKey === agent.publicKey)))
   const names = (agents: readonly { name: string }[]) => agents.map(({ name }) => name)
-  const stalled = $derived(status !== null && (status.paused !== null || quorumGone(status)))
+  const stalled = $derived(status !== null && (status.paused !== null || isQuorumLost(status)))
   let done = $state(false)
   let error = $state('')
 

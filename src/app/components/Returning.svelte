@@ -1,6 +1,6 @@
 <script lang="ts">
   import { returningText as r } from '../i18n/returning'
-  import type { Lack } from '../logic/pageFiles'
+  import type { LoadFailureCause } from '../logic/pageFiles'
   import { useApp } from '../context'
   import { saveFile } from '../saveFile'
 
@@ -8,13 +8,13 @@
    * Shown when this tab's chain, room or app version is out of date, or the app failed to load. It
    * explains why and what is preserved, and offers a button to continue.
    */
-  let { why }: { why: 'chain' | 'room' | 'rules' | 'earlier' | Lack } = $props()
+  let { why }: { why: 'chain' | 'room' | 'rules' | 'earlier' | LoadFailureCause } = $props()
   const { session, announcer } = useApp()
   const { settings, tab } = session
   const id = $props.id()
-  const words = $derived(r[why])
+  const notice = $derived(r[why])
   /** Whether continuing leaves data behind that the user may want to save first. */
-  const keeps = $derived(why === 'chain' || why === 'room' || why === 'earlier')
+  const offersExport = $derived(why === 'chain' || why === 'room' || why === 'earlier')
   let working = $state(false)
 
   async function save() {
@@ -23,10 +23,10 @@
     const result = await tab.ask(api => (why === 'earlier' && earlier !== null ? api.exportEarlier(earlier) : api.exportNode(true, tab.key.passphrase)))
     working = false
     if (result.ok) saveFile(r.fileName(settings.name ?? 'agent'), result.value, 'application/octet-stream')
-    announcer.answer(result.ok ? r.saved(result.value.length) : result.message)
+    announcer.announceNow(result.ok ? r.saved(result.value.length) : result.message)
   }
 
-  function go() {
+  function proceed() {
     if (why === 'earlier') settings.change({ earlier: null })
     else if (why === 'chain' || why === 'room') void tab.rejoin(why)
     else location.reload()
@@ -35,16 +35,16 @@
 
 <section class="card" aria-labelledby={id}>
   <div>
-    <h2 {id}>{words.heading}</h2>
-    <p role="status">{words.text}</p>
+    <h2 {id}>{notice.heading}</h2>
+    <p role="status">{notice.text}</p>
   </div>
-  {#if words.do}
+  {#if notice.do}
     <div class="actions">
-      <button class={['button', why !== 'earlier' && 'primary']} type="button" onclick={go}>{words.do}</button>
+      <button class={['button', why !== 'earlier' && 'primary']} type="button" onclick={proceed}>{notice.do}</button>
       {#if why === 'chain' && tab.role === 'full'}
         <button class="button" type="button" disabled={tab.resubmission === 'running'} onclick={() => tab.rejoinAndResubmit()}>{r.resubmit}</button>
       {/if}
-      {#if keeps}<button class="button" type="button" disabled={working} onclick={save}>{working ? r.saving : r.save}</button>{/if}
+      {#if offersExport}<button class="button" type="button" disabled={working} onclick={save}>{working ? r.saving : r.save}</button>{/if}
     </div>
   {/if}
 </section>

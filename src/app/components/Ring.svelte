@@ -4,18 +4,18 @@
   import { useApp } from '../context'
   import { familyText } from '../logic/families'
   import { countdown } from '../logic/format'
-  import { RING_CROWD, RING_NODES, ringPlaces, type Place, type RingNode } from '../logic/ring'
+  import { RING_CROWD_THRESHOLD, MAX_RING_NODES, ringPositions, type RingPosition, type RingNode } from '../logic/ring'
   import { decidedHead } from '../logic/winner'
-  import { sayings } from '../logic/feed'
-  import { followDial, RAPID_MS, readDial } from '../logic/dial'
-  import { glide, show, showAround } from '../motion'
+  import { speechBubbles } from '../logic/feed'
+  import { readFollowerDial, RAPID_INTERVAL_MS, readDial } from '../logic/dial'
+  import { glide, batchChange, scheduleChange } from '../motion'
   import type { NodeState } from '../state/nodeState.svelte'
-  import { Seen } from '../state/seen.svelte'
+  import { ElementVisibility } from '../state/seen.svelte'
   import Dial from './Dial.svelte'
-  import Mark from './Mark.svelte'
+  import Avatar from './Mark.svelte'
   import RingCanvas from './RingCanvas.svelte'
-  import Tear from './Tear.svelte'
-  import Votes from './Votes.svelte'
+  import PartitionLine from './Tear.svelte'
+  import VoteDots from './Votes.svelte'
 
   /**
    * Draws the nodes in a ring around the clock, with the proposals for the next block in the
@@ -30,25 +30,25 @@
     view,
     nodes,
     onpick,
-    onseat = null,
-    open = false,
-    torn = null
+    onjoin = null,
+    showsMessages = false,
+    firstHalfCount = null
   }: {
     view: NodeState
     nodes: readonly RingNode[]
     onpick: (node: RingNode) => void
-    onseat?: (() => void) | null
-    open?: boolean
-    torn?: number | null
+    onjoin?: (() => void) | null
+    showsMessages?: boolean
+    firstHalfCount?: number | null
   } = $props()
   const { session } = useApp()
 
   /** The space per node on the ring: a 44 px touch target plus a gap. */
   const TILE_PX = 48
   /** With more nodes than this, avatars are smaller. */
-  const FEW = 8
+  const MAX_LARGE_AVATARS = 8
   /** The most proposals that fit in the centre of the ring. */
-  const MAKERS = 6
+  const MAX_PROPOSERS_SHOWN = 6
   const DROPPED_SHOWN_MS = 3000
   /** Loading that takes longer than this shows an explanation. */
   const SLOW_MS = 5000
@@ -56,87 +56,87 @@
    * For this fraction of the block interval, the last winner celebrates and all avatars look
    * towards the chain.
    */
-  const PLEASED = 0.45
+  const CELEBRATION_FRACTION = 0.45
   /** The largest ratio of width to height at which the layout still looks like a ring. */
-  const STRETCH = 1.3
+  const MAX_STRETCH = 1.3
   /**
    * With a shorter block interval, proposals and votes appear without animation, which would
    * otherwise run half of the time. Only the chain still slides.
    */
-  const UNHURRIED_MS = 3000
+  const MIN_ANIMATED_INTERVAL_MS = 3000
   /**
    * How long the clock's update at the start of a round waits to share a paint with the round's
    * data. A node reports a new round within this time.
    */
-  const STRIKE_MS = 450
+  const ROUND_START_GRACE_MS = 450
   /** These animations are short enough to finish before the next event. */
-  const TOSS_MS = 200
-  const SIT_DOWN_MS = 260
+  const PROPOSAL_ANIMATION_MS = 200
+  const JOIN_ANIMATION_MS = 260
 
-  const seen = new Seen()
+  const seen = new ElementVisibility()
   /** In a wide window the ring is beside the chain, which then enters from the left. */
   const wide = matchMedia('(min-width: 960px)')
   const reduced = matchMedia('(prefers-reduced-motion: reduce)')
-  let isBeside = $state(wide.matches)
+  let isBesideChain = $state(wide.matches)
   let size = $state(0)
-  let across = $state(0)
+  let availableWidth = $state(0)
   let dropped = $state(0)
   /** The time until the next block. `share` is the elapsed fraction of the interval. */
-  let remaining = $state(0)
+  let remainingMs = $state(0)
   let share = $state(0)
   let slow = $state(false)
 
-  const isCrowd = $derived(nodes.length > RING_CROWD)
+  const isCrowd = $derived(nodes.length > RING_CROWD_THRESHOLD)
   const radius = $derived(Math.max(0, size / 2 - (isCrowd ? 30 : 46)))
-  const fits = $derived(Math.max(5, Math.min(RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onseat ? 1 : 0))))
-  const onRing = $derived(nodes.slice(0, fits))
+  const capacity = $derived(Math.max(5, Math.min(MAX_RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onjoin ? 1 : 0))))
+  const onRing = $derived(nodes.slice(0, capacity))
   /**
    * A phone has more space at the sides than above, so stretching keeps the names clear of the
    * clock. The message animation needs a circle.
    */
-  const stretch = $derived(isBeside || open ? 1 : Math.min(STRETCH, Math.max(1, (across / 2 - 46) / radius)))
-  const places = $derived(ringPlaces(onRing.length + (onseat ? 1 : 0), isBeside ? 'left' : 'top').map(({ x, y }) => ({ x: x * stretch, y })))
-  const placeByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, places[i]!])))
-  const faceSize = $derived(isCrowd ? '30px' : nodes.length > FEW ? '38px' : 'clamp(40px, 9cqi, 56px)')
+  const stretch = $derived(isBesideChain || showsMessages ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius)))
+  const positions = $derived(ringPositions(onRing.length + (onjoin ? 1 : 0), isBesideChain ? 'left' : 'top').map(({ x, y }) => ({ x: x * stretch, y })))
+  const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
+  const avatarSize = $derived(isCrowd ? '30px' : nodes.length > MAX_LARGE_AVATARS ? '38px' : 'clamp(40px, 9cqi, 56px)')
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const round = $derived(view.round)
   const intervalMs = $derived(view.status?.room.blockIntervalMs ?? 0)
   /** When the newest block was due, by this device's clock. */
-  const last = $derived(head === null ? 0 : head.timestamp - (view.status?.roomAheadMs ?? 0))
-  const words = $derived(familyText(round?.rules ?? view.rules))
-  const still = () => reduced.matches || (round?.blockIntervalMs ?? 0) <= RAPID_MS
-  const isHurried = () => reduced.matches || (round?.blockIntervalMs ?? 0) < UNHURRIED_MS
-  const arrived = $derived([...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank))
-  const leading = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
-  const pleased = $derived(!isCrowd && head !== null && head.height > 0 && head.status !== 'tentative' && share < PLEASED && !still() ? head.proposer : null)
+  const lastBlockDueAt = $derived(head === null ? 0 : head.timestamp - (view.status?.roomAheadMs ?? 0))
+  const text = $derived(familyText(round?.rules ?? view.rules))
+  const isStatic = () => reduced.matches || (round?.blockIntervalMs ?? 0) <= RAPID_INTERVAL_MS
+  const skipsAnimation = () => reduced.matches || (round?.blockIntervalMs ?? 0) < MIN_ANIMATED_INTERVAL_MS
+  const proposals = $derived([...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank))
+  const leadingVotes = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
+  const celebratingWinner = $derived(!isCrowd && head !== null && head.height > 0 && head.status !== 'tentative' && share < CELEBRATION_FRACTION && !isStatic() ? head.proposer : null)
 
   /**
    * The latest speech bubble of each agent. Reading `share` re-evaluates this several times per
    * round, so that old bubbles expire.
    */
-  const said = $derived(share >= 0 && !isCrowd ? sayings(view.events, view.now()) : new Map<string, string>())
+  const said = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
 
   $effect(() => {
-    const pace = round?.blockIntervalMs ?? intervalMs
-    if ((!round && last === 0) || pace === 0 || !seen.now) return
-    let forget = (): void => undefined
+    const dialIntervalMs = round?.blockIntervalMs ?? intervalMs
+    if ((!round && lastBlockDueAt === 0) || dialIntervalMs === 0 || !seen.isVisible) return
+    let cancel = (): void => undefined
     const read = (at: number): void => {
-      const reading = round ? readDial(round.startAt - at, pace) : followDial(last, pace, at)
-      remaining = reading.remainingMs
+      const reading = round ? readDial(round.startAt - at, dialIntervalMs) : readFollowerDial(lastBlockDueAt, dialIntervalMs, at)
+      remainingMs = reading.remainingMs
       share = reading.share
       if (reading.nextMs === Infinity) return
       const next = at + reading.nextMs
-      const strikes = round && next >= round.startAt
-      forget = showAround((next - view.now()) / view.pace, () => read(Math.max(next, view.now())), strikes ? STRIKE_MS : undefined)
+      const startsRound = round && next >= round.startAt
+      cancel = scheduleChange((next - view.now()) / view.speed, () => read(Math.max(next, view.now())), startsRound ? ROUND_START_GRACE_MS : undefined)
     }
     // Update the time in the same paint as the new round, or as soon as the ring becomes visible.
-    show(() => read(view.now()))
-    return () => forget()
+    batchChange(() => read(view.now()))
+    return () => cancel()
   })
   $effect(() => {
-    const look = () => (isBeside = wide.matches)
-    wide.addEventListener('change', look)
-    return () => wide.removeEventListener('change', look)
+    const updateLayout = () => (isBesideChain = wide.matches)
+    wide.addEventListener('change', updateLayout)
+    return () => wide.removeEventListener('change', updateLayout)
   })
   $effect(() => {
     if (nodes.length > 0) return
@@ -157,66 +157,66 @@
   /**
    * Avatars look at the centre or, just after a block has won, at the point where the chain enters.
    */
-  const lookOf = ({ x, y }: Place): readonly [number, number] => {
-    if (pleased === null) return [-x, -y]
-    const [right, down] = isBeside ? [-1 - x, -y] : [-x, -1 - y]
-    const far = Math.hypot(right, down) || 1
-    return [right / far, down / far]
+  const gazeOf = ({ x, y }: RingPosition): readonly [number, number] => {
+    if (celebratingWinner === null) return [-x, -y]
+    const [right, down] = isBesideChain ? [-1 - x, -y] : [-x, -1 - y]
+    const distance = Math.hypot(right, down) || 1
+    return [right / distance, down / distance]
   }
   /** Moves a proposal from its proposer's position to the centre, once. */
-  const toss = (block: HTMLElement) =>
+  const animateProposal = (block: HTMLElement) =>
     untrack(() => {
-      const from = placeByKey.get(block.dataset.maker!)
-      if (from && !isHurried()) glide(block, left => ({ transform: `translate(${left * from.x * radius}px, ${left * from.y * radius}px)` }), TOSS_MS)
+      const from = positionByKey.get(block.dataset.maker!)
+      if (from && !skipsAnimation()) glide(block, fraction => ({ transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)` }), PROPOSAL_ANIMATION_MS)
     })
   let isSettled = false
   /**
    * Drops a node into its position if it joined after the first render or is this tab's own node.
    */
-  const sitDown = (seat: Element) => {
-    if (isSettled || seat.classList.contains('mine')) glide(seat, left => ({ transform: `translateY(${-1.5 * left}rem)`, opacity: 1 - left }), SIT_DOWN_MS)
+  const animateJoin = (element: Element) => {
+    if (isSettled || element.classList.contains('mine')) glide(element, fraction => ({ transform: `translateY(${-1.5 * fraction}rem)`, opacity: 1 - fraction }), JOIN_ANIMATION_MS)
   }
   $effect(() => void (isSettled = nodes.length > 0))
   const stateOf = (node: RingNode) => `${t.now.nodeState(node.online, node.headHeight)}${node.mine && session.live ? `, ${t.you}` : ''}`
 </script>
 
-<section aria-label={t.now.nodes} bind:clientWidth={across}>
+<section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
   <div class="ring" bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} {share} />
-      {#if torn !== null}
-        <Tear {places} {radius} {size} {torn} fromLeft={isBeside} />
+      {#if firstHalfCount !== null}
+        <PartitionLine {positions} {radius} {size} {firstHalfCount} fromLeft={isBesideChain} />
       {/if}
-      {#if open}
-        <RingCanvas {view} places={placeByKey} {radius} seen={seen.now} {still} ondropped={count => (dropped += count)} />
+      {#if showsMessages}
+        <RingCanvas {view} positions={positionByKey} {radius} isVisible={seen.isVisible} {isStatic} ondropped={count => (dropped += count)} />
       {:else}
-        <Votes {view} places={placeByKey} {radius} isStill={() => isHurried() || !seen.now} />
+        <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
       {/if}
       <div class="centre">
         {#if nodes.length === 0}
           <p class="label wait">{slow ? t.now.loadingSlow : t.now.loading}</p>
         {:else}
-          <p class="label when">{words.clock[remaining > 0 ? 0 : 1]}</p>
-          <p class="time" translate="no">{countdown(remaining)}</p>
+          <p class="label when">{text.clock[remainingMs > 0 ? 0 : 1]}</p>
+          <p class="time" translate="no">{countdown(remainingMs)}</p>
           {#if round}
             <p class="label">{t.now.forBlock(round.height)}</p>
             <p class="makers" aria-hidden="true">
-              {#each arrived.slice(0, MAKERS) as { proposer, votes } (proposer)}<span class={{ behind: votes < leading }} data-maker={proposer} {@attach toss}
-                  ><Mark publicKey={proposer} size="16px" /></span
+              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}<span class={{ behind: votes < leadingVotes }} data-maker={proposer} {@attach animateProposal}
+                  ><Avatar publicKey={proposer} size="16px" /></span
                 >{/each}
             </p>
-            <p class="label votes">{t.now.votes(leading, round.neededWeight)}</p>
+            <p class="label votes">{t.now.votes(leadingVotes, round.neededWeight)}</p>
           {/if}
         {/if}
       </div>
-      <ul class={{ dense: isCrowd }} style:--face={faceSize}>
+      <ul class={{ dense: isCrowd }} style:--face={avatarSize}>
         {#each onRing as node, i (node.publicKey)}
           <li
-            class={torn === null ? undefined : i < torn ? 'first' : 'second'}
-            style:left="{size / 2 + places[i]!.x * radius}px"
-            style:top="{size / 2 + places[i]!.y * radius}px"
+            class={firstHalfCount === null ? undefined : i < firstHalfCount ? 'first' : 'second'}
+            style:left="{size / 2 + positions[i]!.x * radius}px"
+            style:top="{size / 2 + positions[i]!.y * radius}px"
           >
-            {#if said.get(node.publicKey) ?? pleased === node.publicKey}<span class="says" aria-hidden="true">{said.get(node.publicKey) ?? t.now.mineWon}</span
+            {#if said.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span class="says" aria-hidden="true">{said.get(node.publicKey) ?? t.now.mineWon}</span
               >{/if}
             <button
               type="button"
@@ -224,18 +224,18 @@
               onclick={() => onpick(node)}
               title={node.name}
               aria-label="{node.name}, {stateOf(node)}"
-              {@attach sitDown}
+              {@attach animateJoin}
             >
-              <Mark publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} look={lookOf(places[i]!)} />
+              <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no">{node.name}</span>
           </li>
         {/each}
-        {#if onseat && nodes.length > 0}
-          {@const place = places.at(-1)!}
-          <li class="seat" style:left="{size / 2 + place.x * radius}px" style:top="{size / 2 + place.y * radius}px">
-            <button type="button" onclick={onseat} aria-label={t.now.takeSeat}></button>
-            <span class="name" aria-hidden="true">{t.now.seat}</span>
+        {#if onjoin && nodes.length > 0}
+          {@const position = positions.at(-1)!}
+          <li class="seat" style:left="{size / 2 + position.x * radius}px" style:top="{size / 2 + position.y * radius}px">
+            <button type="button" onclick={onjoin} aria-label={t.now.takeFreeSlot}></button>
+            <span class="name" aria-hidden="true">{t.now.freeSlot}</span>
           </li>
         {/if}
       </ul>

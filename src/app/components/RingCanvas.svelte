@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Hex, Pulse } from '../../bridge/views'
+  import type { Hex, MessagePulse } from '../../bridge/views'
   import type { NodeState } from '../state/nodeState.svelte'
-  import type { Place } from '../logic/ring'
-  import { Flights, STILL_STEP_MS } from '../flights'
-  import { PULSE_MARGIN } from '../ringPainter'
+  import type { RingPosition } from '../logic/ring'
+  import { MessageAnimator, STATIC_REFRESH_MS } from '../flights'
+  import { DOT_MARGIN_PX } from '../ringPainter'
 
   /**
    * Animates the messages in flight between nodes. The canvas is decorative, because the nodes
@@ -12,55 +12,55 @@
    */
   let {
     view,
-    places,
+    positions,
     radius,
-    seen,
-    still,
+    isVisible,
+    isStatic,
     ondropped
-  }: { view: NodeState; places: ReadonlyMap<Hex, Place>; radius: number; seen: boolean; still: () => boolean; ondropped: (count: number) => void } = $props()
+  }: { view: NodeState; positions: ReadonlyMap<Hex, RingPosition>; radius: number; isVisible: boolean; isStatic: () => boolean; ondropped: (count: number) => void } = $props()
 
   /**
    * Bounds on how long a message is shown. A direct connection takes only a few milliseconds, which
    * is too short to see.
    */
-  const PULSE_MIN_MS = 520
-  const PULSE_MAX_MS = 2500
+  const MIN_FLIGHT_MS = 520
+  const MAX_FLIGHT_MS = 2500
 
   const isDark = () => {
     const chosen = document.documentElement.dataset.theme
     return chosen ? chosen === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches
   }
 
-  function take(flights: Flights, pulses: readonly Pulse[], dropped: number) {
+  function addMessages(animator: MessageAnimator, messages: readonly MessagePulse[], dropped: number) {
     const now = performance.now()
     const tone = isDark() ? 'fill' : 'deep'
-    let lost = dropped
-    for (const pulse of pulses) {
-      const from = places.get(pulse.from)
-      const targets = pulse.to === '*' ? [...places.keys()].filter(key => key !== pulse.from) : [pulse.to]
-      const ms = Math.min(PULSE_MAX_MS, Math.max(still() ? 2 * STILL_STEP_MS : PULSE_MIN_MS, (pulse.arriveAt - pulse.sentAt) / view.pace))
+    let droppedCount = dropped
+    for (const message of messages) {
+      const from = positions.get(message.from)
+      const targets = message.to === '*' ? [...positions.keys()].filter(key => key !== message.from) : [message.to]
+      const ms = Math.min(MAX_FLIGHT_MS, Math.max(isStatic() ? 2 * STATIC_REFRESH_MS : MIN_FLIGHT_MS, (message.arriveAt - message.sentAt) / view.speed))
       for (const target of targets) {
-        const to = places.get(target)
+        const to = positions.get(target)
         if (!from || !to) continue
-        if (!flights.add({ from, to, kind: pulse.kind, lost: pulse.lost, startedAt: now, ms, hue: view.markOf(pulse.from)[tone] })) lost++
+        if (!animator.add({ from, to, kind: message.kind, lost: message.lost, startedAt: now, ms, hue: view.avatarOf(message.from)[tone] })) droppedCount++
       }
     }
-    if (lost > 0) ondropped(lost)
+    if (droppedCount > 0) ondropped(droppedCount)
   }
 
-  function fly(canvas: HTMLCanvasElement) {
-    const flights = new Flights(canvas, () => ({ radius, still: still() }))
-    const stopListening = view.onPulses((pulses, dropped) => {
-      if (seen) take(flights, pulses, dropped)
+  function attachAnimator(canvas: HTMLCanvasElement) {
+    const animator = new MessageAnimator(canvas, () => ({ radius, isStatic: isStatic() }))
+    const stopListening = view.onMessages((messages, dropped) => {
+      if (isVisible) addMessages(animator, messages, dropped)
     })
     return () => {
       stopListening()
-      flights.stop()
+      animator.stop()
     }
   }
 </script>
 
-<canvas aria-hidden="true" style:width="{2 * (radius + PULSE_MARGIN)}px" {@attach fly}></canvas>
+<canvas aria-hidden="true" style:width="{2 * (radius + DOT_MARGIN_PX)}px" {@attach attachAnimator}></canvas>
 
 <style>
   canvas {

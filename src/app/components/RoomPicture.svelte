@@ -3,7 +3,7 @@
   import { useApp } from '../context'
   import { t } from '../i18n'
   import type { RingNode } from '../logic/ring'
-  import { PIECES } from '../pieces'
+  import { LAZY_COMPONENTS } from '../pieces'
   import BlockStrip from './BlockStrip.svelte'
   import Ring from './Ring.svelte'
   import WinnerCard from './WinnerCard.svelte'
@@ -17,50 +17,50 @@
    */
   let {
     nodes,
-    words,
-    act,
+    heading,
+    actions,
     below = false,
-    onseat = null,
-    open = false,
-    torn = null
+    onjoin = null,
+    showsMessages = false,
+    firstHalfCount = null
   }: {
     nodes: readonly RingNode[]
-    words: Snippet
-    act: Snippet
+    heading: Snippet
+    actions: Snippet
     below?: boolean
-    onseat?: (() => void) | null
-    open?: boolean
-    torn?: number | null
+    onjoin?: (() => void) | null
+    showsMessages?: boolean
+    firstHalfCount?: number | null
   } = $props()
   const { session } = useApp()
 
   const view = $derived(session.view)
   let picked = $state<string | null>(null)
   const pickedNode = $derived(nodes.find(node => node.publicKey === picked) ?? null)
-  let tabled = $state(false)
+  let isTableOpen = $state(false)
 </script>
 
 <div class={['picture', below && 'live']}>
   <div class="words">
-    <header>{@render words()}</header>
-    {#if !below}<div class="act">{@render act()}</div>{/if}
+    <header>{@render heading()}</header>
+    {#if !below}<div class="act">{@render actions()}</div>{/if}
   </div>
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="foot">
     <div class="said"><WinnerCard {view} /></div>
-    {#if below}<div class="act">{@render act()}</div>{/if}
+    {#if below}<div class="act">{@render actions()}</div>{/if}
   </div>
-  <div class="clock"><Ring {view} {nodes} onpick={node => (picked = node.publicKey)} {onseat} {open} {torn} /></div>
+  <div class="clock"><Ring {view} {nodes} onpick={node => (picked = node.publicKey)} {onjoin} {showsMessages} {firstHalfCount} /></div>
 </div>
-<details class="card" bind:open={tabled}>
+<details class="card" bind:open={isTableOpen}>
   <summary>{t.now.table(nodes.length)}</summary>
-  {#if tabled}
+  {#if isTableOpen}
     <NodeTable {nodes} onpick={node => (picked = node.publicKey)} />
   {/if}
 </details>
 
 {#if pickedNode}
-  {#await PIECES.nodeDialog() then { default: NodeDialog }}<NodeDialog node={pickedNode} onclose={() => (picked = null)} />{/await}
+  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}<NodeDialog node={pickedNode} onclose={() => (picked = null)} />{/await}
 {/if}
 
 <style>

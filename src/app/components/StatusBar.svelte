@@ -2,7 +2,7 @@
   import { t } from '../i18n'
   import { useApp } from '../context'
   import { familyName, rulesName } from '../logic/families'
-  import Why from './Why.svelte'
+  import WhyButton from './Why.svelte'
 
   /**
    * The status bar on every screen. It shows the connection, the height, the final height and
@@ -45,7 +45,7 @@
       <span class={status.validator || status.role === 'light' ? 'good' : 'warn'}
         >{t.statusBar[status.role === 'light' ? 'checks' : status.validator ? 'votes' : 'votesNot']}</span
       >
-      <Why about={{ about: 'me' }} />
+      <WhyButton about={{ about: 'me' }} />
     </p>
   {/if}
 </section>

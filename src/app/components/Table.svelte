@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import Sideways from './Sideways.svelte'
+  import HorizontalScroll from './Sideways.svelte'
 
   /** A table with a simple header row. `children` renders the body rows. */
   let { label, columns, children }: { label: string; columns: readonly string[]; children: Snippet } = $props()
 </script>
 
-<Sideways {label}>
+<HorizontalScroll {label}>
   <table>
     <thead>
       <tr>
@@ -15,4 +15,4 @@
     </thead>
     <tbody>{@render children()}</tbody>
   </table>
-</Sideways>
+</HorizontalScroll>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Place } from '../logic/ring'
+  import type { RingPosition } from '../logic/ring'
 
   /**
    * Draws a jagged line through a partitioned ring, from where the chain enters to the boundary
    * between the two halves.
    */
-  let { places, radius, size, torn, fromLeft }: { places: readonly Place[]; radius: number; size: number; torn: number; fromLeft: boolean } = $props()
+  let { positions, radius, size, firstHalfCount, fromLeft }: { positions: readonly RingPosition[]; radius: number; size: number; firstHalfCount: number; fromLeft: boolean } = $props()
 
   /**
    * The number of teeth in each of the two segments, and their depth. The line should resemble torn
@@ -15,21 +15,21 @@
   const TOOTH_PX = 7
 
   const path = $derived.by(() => {
-    const [last, next] = [places[torn - 1]!, places[torn]!]
+    const [last, next] = [positions[firstHalfCount - 1]!, positions[firstHalfCount]!]
     const [x, y] = [last.x + next.x, last.y + next.y]
-    const far = Math.hypot(x, y) || 1
+    const distance = Math.hypot(x, y) || 1
     // Start at the rim of the clock, because both halves still share the chain outside it.
     const rim = -0.68 * radius
     const start = fromLeft ? ([rim, 0] as const) : ([0, rim] as const)
-    return `M${start.join(' ')}${teeth(start, [0, 0])}${teeth([0, 0], [(x / far) * (radius + 30), (y / far) * (radius + 30)])}`
+    return `M${start.join(' ')}${zigzag(start, [0, 0])}${zigzag([0, 0], [(x / distance) * (radius + 30), (y / distance) * (radius + 30)])}`
   })
 
-  function teeth([x0, y0]: readonly [number, number], [x1, y1]: readonly [number, number]): string {
-    const far = Math.hypot(x1 - x0, y1 - y0) || 1
-    const [across, down] = [(-(y1 - y0) / far) * TOOTH_PX, ((x1 - x0) / far) * TOOTH_PX]
+  function zigzag([x0, y0]: readonly [number, number], [x1, y1]: readonly [number, number]): string {
+    const distance = Math.hypot(x1 - x0, y1 - y0) || 1
+    const [offsetX, offsetY] = [(-(y1 - y0) / distance) * TOOTH_PX, ((x1 - x0) / distance) * TOOTH_PX]
     return Array.from({ length: TEETH }, (_, i) => {
       const [at, side] = [(i + 0.5) / TEETH, i % 2 === 0 ? 1 : -1]
-      return `L${(x0 + (x1 - x0) * at + across * side).toFixed(1)} ${(y0 + (y1 - y0) * at + down * side).toFixed(1)}`
+      return `L${(x0 + (x1 - x0) * at + offsetX * side).toFixed(1)} ${(y0 + (y1 - y0) * at + offsetY * side).toFixed(1)}`
     }).join('')
   }
 </script>

@@ -14,7 +14,7 @@
 
   function change() {
     session.settings.change({ theme: NEXT[theme] })
-    announcer.answer(`${t.theme.label}: ${t.theme[theme].toLowerCase()}`)
+    announcer.announceNow(`${t.theme.label}: ${t.theme[theme].toLowerCase()}`)
   }
 </script>
 

@@ -3,7 +3,7 @@
   import { keyLockText as k } from '../i18n/keyLock'
   import { useApp } from '../context'
   import Dialog from './Dialog.svelte'
-  import Mark from './Mark.svelte'
+  import Avatar from './Mark.svelte'
 
   /**
    * Asks for the passphrase when the node's key is locked at start-up. It reports a wrong
@@ -12,7 +12,7 @@
   let { agent }: { agent: { publicKey: string; name: string } } = $props()
   const { session } = useApp()
   let passphrase = $state('')
-  let asking = $state(false)
+  let isConfirmingForget = $state(false)
   const error = $derived(session.tab.failure?.code === 'needs-passphrase' ? '' : (session.tab.failure?.message ?? ''))
 
   function unlock(event: SubmitEvent) {
@@ -20,14 +20,14 @@
     void session.tab.unlock(passphrase)
   }
   function forget() {
-    asking = false
+    isConfirmingForget = false
     void session.tab.forgetLocked()
   }
   const focus = (input: HTMLInputElement) => input.focus()
 </script>
 
 <section class="card stack" aria-label={k.unlockTitle(agent.name)}>
-  <h2><Mark publicKey={agent.publicKey} /> {k.unlockTitle(agent.name)}</h2>
+  <h2><Avatar publicKey={agent.publicKey} /> {k.unlockTitle(agent.name)}</h2>
   <p>{k.unlockText(agent.name)}</p>
   <form class="stack" onsubmit={unlock}>
     <label for="unlock-passphrase">{k.passphrase}</label>
@@ -45,17 +45,17 @@
     <div class="actions">
       <button class="button primary" type="submit">{k.unlock}</button>
       <button class="button" type="button" onclick={() => session.tab.stop()}>{k.notNow}</button>
-      <button class="button plain" type="button" onclick={() => (asking = true)} aria-haspopup="dialog">{k.forgot}</button>
+      <button class="button plain" type="button" onclick={() => (isConfirmingForget = true)} aria-haspopup="dialog">{k.forgot}</button>
     </div>
   </form>
 </section>
-{#if asking}
-  <Dialog title={k.forgetTitle(agent.name)} onclose={() => (asking = false)}>
+{#if isConfirmingForget}
+  <Dialog title={k.forgetTitle(agent.name)} onclose={() => (isConfirmingForget = false)}>
     <p>{k.forgetText(agent.name)}</p>
     <p>{k.forgetKey}</p>
     <div class="actions">
       <button class="button danger" type="button" onclick={forget}>{k.forget(agent.name)}</button>
-      <button class="button" type="button" onclick={() => (asking = false)}>{t.cancel}</button>
+      <button class="button" type="button" onclick={() => (isConfirmingForget = false)}>{t.cancel}</button>
     </div>
   </Dialog>
 {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Hex, Pulse } from '../../bridge/views'
-  import type { Place } from '../logic/ring'
+  import type { Hex, MessagePulse } from '../../bridge/views'
+  import type { RingPosition } from '../logic/ring'
   import { glide } from '../motion'
   import type { NodeState } from '../state/nodeState.svelte'
 
@@ -8,28 +8,28 @@
    * Animates each vote as a dot that moves to the centre of the ring, where the count is shown as
    * text.
    */
-  let { view, places, radius, isStill }: { view: NodeState; places: ReadonlyMap<Hex, Place>; radius: number; isStill: () => boolean } = $props()
+  let { view, positions, radius, isStatic }: { view: NodeState; positions: ReadonlyMap<Hex, RingPosition>; radius: number; isStatic: () => boolean } = $props()
 
   /** Slow enough to follow by eye, and fast enough to arrive before the block is final. */
   const FLIGHT_MS = 260
 
-  const dots = $derived([...places.keys()].map(voter => ({ voter, ...view.markOf(voter) })))
+  const dots = $derived([...positions.keys()].map(voter => ({ voter, ...view.avatarOf(voter) })))
 
   /**
    * Animates the first round of votes. The second round would look the same, so it is not shown.
    */
-  function fly(sky: HTMLElement, pulses: readonly Pulse[]) {
-    const voters = new Set(pulses.filter(({ kind, lost }) => !lost && kind === 'vote').map(({ from }) => from))
+  function animateVotes(container: HTMLElement, messages: readonly MessagePulse[]) {
+    const voters = new Set(messages.filter(({ kind, lost }) => !lost && kind === 'vote').map(({ from }) => from))
     for (const [i, { voter }] of dots.entries()) {
-      const [from, dot] = [places.get(voter), sky.children[i]]
+      const [from, dot] = [positions.get(voter), container.children[i]]
       // A voter that joined in this same update has no dot yet.
       if (from && dot && voters.has(voter))
-        glide(dot, left => ({ transform: `translate(${left * from.x * radius}px, ${left * from.y * radius}px)`, opacity: left }), FLIGHT_MS)
+        glide(dot, fraction => ({ transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)`, opacity: fraction }), FLIGHT_MS)
     }
   }
-  const watch = (sky: HTMLElement) =>
-    view.onPulses(pulses => {
-      if (!isStill()) fly(sky, pulses)
+  const watch = (container: HTMLElement) =>
+    view.onMessages(messages => {
+      if (!isStatic()) animateVotes(container, messages)
     })
 </script>
 

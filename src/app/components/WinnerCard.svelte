@@ -3,35 +3,35 @@
   import { blockHref } from '../routes'
   import { useApp } from '../context'
   import { familyText } from '../logic/families'
-  import type { Line } from '../logic/line'
+  import type { ProposerRanking } from '../logic/line'
   import { decidedHead } from '../logic/winner'
-  import { storyText } from '../logic/storyText'
+  import { winnerText } from '../logic/storyText'
   import type { NodeState } from '../state/nodeState.svelte'
-  import Why from './Why.svelte'
-  import Words from './Words.svelte'
+  import WhyButton from './Why.svelte'
+  import NoBreakText from './Words.svelte'
 
   /** Shows the latest decided block, with one sentence on why it won. */
   let { view }: { view: NodeState } = $props()
   const { session } = useApp()
 
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
-  const line = $derived<Line | null>((head && view.lines.get(head.height)) ?? null)
+  const ranking = $derived<ProposerRanking | null>((head && view.rankings.get(head.height)) ?? null)
   /** The rules at the block's height, which the authority may have changed since. */
-  const rules = $derived(line?.rules ?? view.rules)
+  const rules = $derived(ranking?.rules ?? view.rules)
   const sentence = $derived(
     head &&
       (head.status === 'tentative'
         ? t.story.tentative(session.live && head.proposer === view.me?.publicKey ? null : head.proposerName)
-        : storyText(line?.candidates ?? [], head, rules, session.live))
+        : winnerText(ranking?.candidates ?? [], head, rules, session.live))
   )
   // If the round ended before this page saw it, fetch the proposer ranking from the node.
   $effect(() => {
-    if (!head || head.height === 0 || line) return
+    if (!head || head.height === 0 || ranking) return
     const { hash, height } = head
     // A different network may be shown by the time the reply arrives.
-    const asking = view
+    const requestingView = view
     void session.block(hash).then(result => {
-      if (result.ok && result.value.candidates.length > 0) asking.rememberLine(height, result.value)
+      if (result.ok && result.value.candidates.length > 0) requestingView.cacheRanking(height, result.value)
     })
   })
 </script>
@@ -40,8 +40,8 @@
   {#if head && head.height > 0 && sentence}
     <p>
       <a class="visually-hidden" href={blockHref(head.hash)}>{t.block(head.height)}</a>
-      <span class="sentence"><Words text={sentence} /></span>
-      <Why about={{ about: 'block', hash: head.hash }} />
+      <span class="sentence"><NoBreakText text={sentence} /></span>
+      <WhyButton about={{ about: 'block', hash: head.hash }} />
     </p>
   {:else}
     <p class="muted">{familyText(view.rules).noBlockYet}</p>

@@ -22,7 +22,7 @@ export const agentText = {
     heading: 'Compare the four presets',
     note: (heights: number, intervalMs: number) =>
       `These results come from a simulated room with two nodes per preset, which ran for ${heights} blocks at one block every ${interval(intervalMs)}. Results in your room will differ.`,
-    figure: 'Metric',
+    metric: 'Metric',
     made: 'Blocks proposed',
     acceptance: 'Share of blocks that won',
     liked: 'Positive opinions',
@@ -61,8 +61,8 @@ export const agentText = {
         lag === null ? 'peers’ height unknown' : lag === 0 ? 'in sync' : `${plural(lag, 'block')} behind`,
         ready ? 'can propose a block' : 'cannot propose now'
       ].join(', '),
-    selection: (blocks: number, leftOut: number, fillMilli: number) =>
-      `In your last ${plural(blocks, 'block')}, ${leftOut === 0 ? 'nothing was' : `${plural(leftOut, 'transaction')} ${leftOut === 1 ? 'was' : 'were'}`} left out for lack of space. On average you used ${percent(fillMilli)} of the limit.`,
+    selection: (blocks: number, leftOut: number, fillPermille: number) =>
+      `In your last ${plural(blocks, 'block')}, ${leftOut === 0 ? 'nothing was' : `${plural(leftOut, 'transaction')} ${leftOut === 1 ? 'was' : 'were'}`} left out for lack of space. On average you used ${percent(fillPermille)} of the limit.`,
     memes: (made: number, effect: number) => `Your agent has created ${plural(made, 'meme')} and received ${effect / 1000} reactions per meme in the last 32 blocks.`,
     relations: (approvals: number, rejections: number, influence: number) =>
       `Opinions on your blocks: ${approvals} for, ${rejections} against. Your influence is ${influence} out of 1000.`
@@ -171,7 +171,7 @@ export const agentText = {
     'This shows what your script would have decided for the last 20 blocks, treating each block’s transactions as the ones that were pending. Nothing is proposed, sent or spent.',
   dryRunLive: 'A dry run needs a chain to run on, so join a room first.',
   dryRunColumn: { height: 'Height', saw: 'Input', decision: 'Decision', why: 'Note or error', fuel: 'Fuel', memory: 'Memory' },
-  saw: (waiting: number, maker: string, mine: boolean) => `${plural(waiting, 'transaction')}; proposed by ${mine ? 'you' : maker}`,
+  saw: (waiting: number, proposer: string, mine: boolean) => `${plural(waiting, 'transaction')}; proposed by ${mine ? 'you' : proposer}`,
   decided: ({ produce, maxTransactions, order, transfers, weights, social }: NonNullable<DryRunRow['decision']>) =>
     [
       produce ? 'propose' : 'skip',
@@ -209,7 +209,7 @@ export const agentText = {
     fuel: 'Fuel (compute budget)',
     memory: 'Memory',
     memoryValue: (used: number, limit: number) => `${byteSize(used)} of ${byteSize(limit)}`,
-    wall: (ms: number) => `${ms} ms`,
+    elapsed: (ms: number) => `${ms} ms`,
     spent: 'Spent',
     spentValue: (spent: string, limit: string) => `${spent} of ${limit}`,
     problem: 'Last problem',
@@ -245,8 +245,8 @@ export const agentText = {
     } satisfies Record<AttemptStep, string>,
     stepAt: (name: string, ms: number) => `${name} +${ms} ms`,
     limit: (used: number | string, limit: number | string) => `${used} / ${limit}`,
-    leftOut: (full: number, refused: number) =>
-      [full > 0 ? `${full} over the limit` : '', refused > 0 ? `${refused} not eligible` : ''].filter(part => part !== '').join(', '),
+    leftOut: (full: number, ineligible: number) =>
+      [full > 0 ? `${full} over the limit` : '', ineligible > 0 ? `${ineligible} not eligible` : ''].filter(part => part !== '').join(', '),
     script: 'script',
     config: 'configuration'
   },
@@ -266,7 +266,7 @@ export const agentText = {
     counts: 'Totals',
     countsValue: (memes: number, gestures: number, adjustments: number) =>
       `${plural(memes, 'meme')}, ${plural(gestures, 'social message')}, ${plural(adjustments, 'change of strategy', 'changes of strategy')}`,
-    told: 'Recent actions',
+    recent: 'Recent actions',
     preferences: 'Audience for your agent’s memes',
     noPreferences: 'No agent in this room has a personality that your memes target.',
     column: { name: 'Agent', kind: 'Personality', opinions: 'Opinions on your blocks' },

@@ -3,7 +3,7 @@ import type { AlliancePurpose, AllianceStatus } from '../../bridge/alliances'
 import { interval, duration } from '../logic/format'
 import { listed, plural } from './en'
 
-const milli = (value: number): string => `${value / 10}\u00A0%`
+const formatPermille = (value: number): string => `${value / 10}\u00A0%`
 
 export const allianceText = {
   heading: 'Allies',
@@ -12,7 +12,7 @@ export const allianceText = {
   loading: 'Reading the chain…',
   suggestions: {
     ask: 'Choose an agent',
-    nobody: 'This device cannot see any other agents at the moment.',
+    noAgents: 'This device cannot see any other agents at the moment.',
     light: 'Only full nodes, which store the chain, can calculate suggestions, trust and influence. You can still send and answer alliance offers from this device.',
     heading: 'Suggested allies',
     none: 'There are no suggestions, because every other agent is already your ally or has a pending offer.',
@@ -42,14 +42,14 @@ export const allianceText = {
     penalty: 'Reputation lost for breaking it, out of 1000',
     send: 'Sign and propose',
     sent: (names: string) => `Your offer was sent to ${names}. The alliance starts when all members have signed.`,
-    nobody: 'Choose at least one other member.'
+    noAgents: 'Choose at least one other member.'
   },
   terms: {
     lasts: (blocks: number, intervalMs: number) => `${duration(blocks * intervalMs)} (${plural(blocks, 'block')} at ${interval(intervalMs)})`,
     support: 'members rate each other’s blocks higher',
     exclusive: 'no other alliance for this purpose',
-    memeBoost: (value: number) => `memes boosted by ${milli(value)}`,
-    rewardShare: (value: number) => `${milli(value)} of rewards shared`,
+    memeBoost: (value: number) => `memes boosted by ${formatPermille(value)}`,
+    rewardShare: (value: number) => `${formatPermille(value)} of rewards shared`,
     penalty: (value: number) => `breaking it costs ${value} reputation points out of 1000`
   },
   lists: {

@@ -104,7 +104,7 @@ export const blockText = {
   finalisedSooner: 'Your node received the commit votes that finalised this block first, so it did not need the first-phase votes.',
   noFinalisation: 'Your node has not seen this block become final.',
   signatures: (n: number) => plural(n, 'signature'),
-  heard: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),
+  arrival: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),
   children: 'Blocks that build on this one',
   noChildren: 'None yet.'
 }

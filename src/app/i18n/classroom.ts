@@ -72,7 +72,7 @@ export const classText = {
   lost: 'The server is not responding. This page will reconnect automatically.',
 
   // -------------------------------------------------------------------------------- projector view
-  wayIn: 'How to join',
+  howToJoin: 'How to join',
   qr: 'QR code of the address',
   here: (n: number) => (n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`),
   open: 'Open this address and type your name.',
@@ -81,7 +81,7 @@ export const classText = {
   openTab: 'Open another tab',
   sameLetters: 'After you join, check that your page shows the same six letters.',
   onlyHere: 'Only this computer can open this address. For a class, start the server with --host 0.0.0.0.',
-  people: 'Who is here',
+  participants: 'Who is here',
   states: {
     here: 'here',
     votes: 'voting',
@@ -107,7 +107,7 @@ export const classText = {
   missing: (needed: number, have: number) => `A quorum is ${plural(needed, 'vote')}, and this half is ${needed - have} short.`,
   enough: (needed: number) => `A quorum is ${plural(needed, 'vote')}, and this half has enough.`,
   left: (ms: number) => `${seconds(ms)} left`,
-  said: 'Your predictions',
+  predictions: 'Your predictions',
   happened: 'What happened',
   right: 'correct',
   votesNeeded: (n: number) => `Quorum: ${plural(n, 'vote')}`,
@@ -123,7 +123,7 @@ export const classText = {
     n === 0 ? 'No node was caught, because no volunteer had a turn during the experiment.' : 'The two signatures proved that the node broke the rules, so it was permanently excluded from the room.',
   over: 'The class has ended.',
   overMore: 'Your own page shows a summary of what you did.',
-  wound: (time: string) => `Replay: the class as it was ${time}`,
+  replayNotice: (time: string) => `Replay: the class as it was ${time}`,
 
   results: {
     split: (finals: readonly [number, number]) =>
@@ -136,14 +136,14 @@ export const classText = {
     slowAll: 'All nodes had to wait, all the time.',
     slowTurn: 'The room waited only on the slow node’s turn.',
     slowNone: 'No node had to wait.',
-    liar: 'Only one block counted, and the Byzantine node was caught.',
-    noLiar: 'No node signed two blocks.',
+    equivocation: 'Only one block counted, and the Byzantine node was caught.',
+    noEquivocation: 'No node signed two blocks.',
     pause: 'The nodes have resumed.'
   },
 
   // --------------------------------------------------------------------------------------- teacher
   code: (letters: string) => `Class ${letters}`,
-  wall: 'Projector view',
+  projector: 'Projector view',
   next: 'Next class',
   nextSure: 'Open a new room for the next class? The current room and its keys are archived, so nothing is lost. Pages that are still open will be invited to the new room.',
   nextYes: 'Open a new room',
@@ -163,12 +163,12 @@ export const classText = {
   answers: 'Answers, one per line',
   sendOwn: 'Ask the class',
   students: 'Students',
-  nobody: 'No students yet. Open the projector view to show them how to join.',
+  noStudents: 'No students yet. Open the projector view to show them how to join.',
   choose: 'Select the affected students, or leave it to chance',
   move: (name: string, half: string) => `Move ${name} to the ${half.toLowerCase()}`,
   sidesHow: 'Drag or tap a name to move that student to the other half.',
   deal: 'Shuffle',
-  byChance: 'If either half is empty, students are assigned to the halves at random.',
+  randomHalves: 'If either half is empty, students are assigned to the halves at random.',
   more: (name: string) => `More about ${name}`,
   rename: 'Rename',
   newName: (name: string) => `New name for ${name}`,
@@ -184,12 +184,12 @@ export const classText = {
   lockStudio: 'No new memes',
   memes: 'Memes',
   noMemes: 'No memes have been published yet.',
-  by: (name: string, words: string) => (words === '' ? `by ${name}` : `“${words}” by ${name}`),
+  by: (name: string, caption: string) => (caption === '' ? `by ${name}` : `“${caption}” by ${name}`),
   hide: 'Hide for all',
   show: 'Show again',
   hideNames: 'Hide names on the projector',
-  windBack: 'Rewind',
-  windMore: 'Also shown on the projector',
+  rewind: 'Rewind',
+  rewindMore: 'Also shown on the projector',
   ago: (ms: number) => (ms < 1500 ? 'now' : ms < 90_000 ? `${Math.round(ms / 1000)} s ago` : `${Math.round(ms / 60_000)} minutes ago`),
   saveClass: 'Save the class as a file',
   openFile: 'Open a saved class',
@@ -205,7 +205,7 @@ export const classText = {
     label: 'Class code or address from the projector',
     go: 'Go to the class',
     opening: (host: string) => `Opening ${host}. If the page does not load, check that this device is on the same network as the class.`,
-    astray: {
+    errors: {
       count: 'Enter the six-letter code or the address shown on the projector.',
       named: 'This code identifies the class but cannot be used to find it. Enter the address shown above the code.',
       unknown: 'No class has this code. Check it against the projector.'
@@ -215,7 +215,7 @@ export const classText = {
   host: {
     title: (letters: string) => `You are hosting class ${letters}`,
     more: 'This tab created the room, so leave it open. It belongs to neither half of a split, and it waits while the room is split or paused.',
-    rests: 'This tab is not part of the experiment, and waits while the room is split or paused.',
+    notInExperiment: 'This tab is not part of the experiment, and waits while the room is split or paused.',
     teach: 'Teacher’s screen'
   },
 
@@ -245,10 +245,10 @@ export const classText = {
     slow: 'Your node is slow.',
     slowMore: 'All messages from your node arrive two and a half seconds late.',
     others: (name: string) => `${name} Your node keeps running.`,
-    liar: 'Your node will break the rules on its next turn.',
-    liarMore: 'Your node will sign two different blocks. The signatures prove this, so it will be permanently excluded. You can then rejoin as a new node.',
-    lieAsk: 'Will you let your node break the rules? It will be caught and lose its deposit and its vote, but you can rejoin as a new node.',
-    lieYes: 'I volunteer',
+    byzantine: 'Your node will break the rules on its next turn.',
+    byzantineMore: 'Your node will sign two different blocks. The signatures prove this, so it will be permanently excluded. You can then rejoin as a new node.',
+    volunteerPrompt: 'Will you let your node break the rules? It will be caught and lose its deposit and its vote, but you can rejoin as a new node.',
+    volunteer: 'I volunteer',
     stepOut: 'Leave this experiment',
     stepIn: 'Take part again',
     stepped: 'Your node is not taking part in this experiment.',

@@ -1,16 +1,16 @@
 /** Text for the banner that reports a live node's most important problem and its remedies. */
 import type { SyncingView } from '../../bridge/views'
 import { byteSize, duration } from '../logic/format'
-import type { WayOut } from '../logic/wayOut'
+import type { Remedy } from '../logic/wayOut'
 import { plural } from './en'
 import { pauseText } from './pause'
 
 /** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
-const byHowMuch = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour'))
+const formatClockOffset = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour'))
 
 export const conditionText = {
   clock: (roomAheadMs: number, isPhone: boolean) =>
-    `This ${isPhone ? 'phone' : 'computer'}’s clock is ${byHowMuch(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`,
+    `This ${isPhone ? 'phone' : 'computer'}’s clock is ${formatClockOffset(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`,
   offline: (ms: number) =>
     `This device is offline${ms < 1000 ? '' : ` and has received no messages for ${duration(ms)}`}. Your node will catch up when the connection returns.`,
   asleep: (sleptMs: number, behind: number) => `This tab was suspended for ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
@@ -36,5 +36,5 @@ export const conditionText = {
     invite: 'Invite someone',
     'save-key': 'Save your key',
     storage: 'See storage'
-  } satisfies Record<WayOut, string>
+  } satisfies Record<Remedy, string>
 }

@@ -26,8 +26,8 @@ function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: C
   const cast = tally.keepFirst + tally.keepSecond + tally.void
   if (opinions.length < voicesNeeded)
     return `Too few opinions for a decision: ${opinions.length} given, ${voicesNeeded} needed (a third of ${plural(validators, 'validator')}).`
-  const most = Math.max(tally.keepFirst, tally.keepSecond, tally.void)
-  if (2 * most <= cast) return `No option has more than half of the total weight (the largest has ${most} of ${cast}), so nothing is decided.`
+  const maxWeight = Math.max(tally.keepFirst, tally.keepSecond, tally.void)
+  if (2 * maxWeight <= cast) return `No option has more than half of the total weight (the largest has ${maxWeight} of ${cast}), so nothing is decided.`
   return `“${choices[kind][standing]}” has more than half of the weight (${tally[standing]} of ${cast}), and there are enough opinions (${opinions.length} given, ${voicesNeeded} needed).`
 }
 
@@ -78,9 +78,9 @@ export const conflictText = {
   now: 'If it closed now',
   outcome: 'Outcome',
   reason,
-  judge: 'What do you think?',
-  judgeNote: 'You can give only one opinion. It is signed with your key and cannot be withdrawn.',
-  say: 'Submit',
+  opinionPrompt: 'What do you think?',
+  opinionNote: 'You can give only one opinion. It is signed with your key and cannot be withdrawn.',
+  submitOpinion: 'Submit',
   sent: 'Your opinion was sent and is waiting to be included in a block.',
   may: {
     subject: 'This dispute is about you, so you cannot give an opinion.',

@@ -6,9 +6,9 @@
 /**
  * Refers to a proposer in a sentence: by name, or in the second person if it is the user's agent.
  */
-type Who = (name: string, mine: boolean) => string
-const subject: Who = (name, mine) => (mine ? 'You' : name)
-const whose: Who = (name, mine) => (mine ? 'Your' : `${name}’s`)
+type NameFormatter = (name: string, mine: boolean) => string
+const subject: NameFormatter = (name, mine) => (mine ? 'You' : name)
+const possessive: NameFormatter = (name, mine) => (mine ? 'Your' : `${name}’s`)
 
 /** All text that varies between families. */
 export interface FamilyText {
@@ -42,7 +42,7 @@ export interface FamilyText {
 }
 
 /** The text that a family or mode overrides. Missing entries come from `ANY_FAMILY`. */
-export type FamilyWords = Partial<FamilyText> & {
+export type FamilyTextOverrides = Partial<FamilyText> & {
   /**
    * Overrides for a claim-based family while no node can make a claim and a lottery decides
    * instead.
@@ -75,7 +75,7 @@ const LEADER: Partial<FamilyText> = {
   fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped}, who ranked higher, sent no block in time.`
 }
 
-export const FAMILIES: Record<string, FamilyWords> = {
+export const FAMILIES: Record<string, FamilyTextOverrides> = {
   chaos: {
     name: 'Chaos',
     rule: 'Nodes take turns to propose blocks in a random order, and a node that misses its turn is skipped.',
@@ -112,8 +112,8 @@ export const FAMILIES: Record<string, FamilyWords> = {
         mode: 'first to quorum',
         rule: 'All nodes propose a block at the same time, and the first block to collect enough votes wins.',
         why: 'Each validator votes immediately for the first block that it receives, and for later blocks one time slot apart. Rank does not matter, so nodes with fast connections win more often, and blocks take longer to become final.',
-        first: (name, mine) => `${whose(name, mine)} block was the first to collect enough votes.`,
-        fallback: (name, mine) => `${whose(name, mine)} block was the first to collect enough votes.`,
+        first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
+        fallback: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         places: false
       },
       leader: {
@@ -134,9 +134,9 @@ export const FAMILIES: Record<string, FamilyWords> = {
     willPropose: 'This node will propose its first block when its disk space yields a good enough proof.',
     why: 'Each node with registered disk space searches it for the stored value closest to a random challenge. The closer its value, the earlier the node may propose. The ranking is not known in advance and only emerges as the proofs arrive.',
     emptyLine: 'No proof of space has arrived yet, so the ranking is still unknown.',
-    first: (name, mine) => `${whose(name, mine)} proof of space was closest to the challenge.`,
-    only: (name, mine) => `${whose(name, mine)} proof of space was the only one to arrive in time.`,
-    fallback: (name, mine, skipped) => `${whose(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
+    first: (name, mine) => `${possessive(name, mine)} proof of space was closest to the challenge.`,
+    only: (name, mine) => `${possessive(name, mine)} proof of space was the only one to arrive in time.`,
+    fallback: (name, mine, skipped) => `${possessive(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
     modes: { proofOfSpace: { mode: 'proof of space' } },
     drawn: {
       why: 'No registered disk space counts in this room yet, so a lottery decides for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',

@@ -1,20 +1,20 @@
 /** Text for the Lab screen. */
-import type { Act, LabKind, Lie } from '../../bridge/lab'
+import type { LabAction, LabMessageKind, ByzantineBehaviour } from '../../bridge/lab'
 import { listed, plural } from './en'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 const number = (n: number) => NUMBERS[n] ?? String(n)
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
-const whose = (name: string) => `${name}’s`
+const possessive = (name: string) => `${name}’s`
 const seconds = (ms: number) => `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`
 /**
  * Formats durations below a second, such as message delays, in milliseconds, and longer ones in
  * seconds.
  */
-const soon = (ms: number) => (ms < 1000 ? `${Math.ceil(ms)} ms` : seconds(ms))
+const shortDuration = (ms: number) => (ms < 1000 ? `${Math.ceil(ms)} ms` : seconds(ms))
 
-const MESSAGE: Record<LabKind, string> = { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof' }
-const LIE: Record<Lie, (name: string) => string> = {
+const MESSAGE: Record<LabMessageKind, string> = { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof' }
+const BYZANTINE_FAULT: Record<ByzantineBehaviour, (name: string) => string> = {
   two: name => `${name} sends two different blocks`,
   quiet: name => `${name} goes silent`,
   height: name => `${name} claims a false height`
@@ -27,26 +27,26 @@ export const labText = {
   notARun: 'This link does not describe a valid run, so a new run was started.',
   time: (ms: number) => `${(ms / 1000).toFixed(3)} s`,
 
-  say: {
+  narration: {
     wait: 'The nodes are waiting for the next round.',
     strikesIn: (ms: number) => `The next block is due in ${seconds(ms)}.`,
     struck: (blocks: number) => `The round has started: ${number(blocks)} blocks are proposed.`,
-    turn: (name: string) => `It is ${whose(name)} turn to propose.`,
+    turn: (name: string) => `It is ${possessive(name)} turn to propose.`,
     turnNote: 'The proposed block is travelling to the other nodes.',
     first: (name: string) => `${name} is ranked first, so the validators prefer its block.`,
-    counting: (node: string, votes: number, maker: string) => `${node} has ${plural(votes, 'vote')} for ${whose(maker)} block.`,
+    counting: (node: string, votes: number, proposer: string) => `${node} has ${plural(votes, 'vote')} for ${possessive(proposer)} block.`,
     missing: (votes: number, needed: number) =>
       `A quorum is ${number(needed)} votes. ${capital(number(needed - votes))} ${needed - votes === 1 ? 'is' : 'are'} missing.`,
-    arrives: (name: string, ms: number) => `${whose(name)} vote arrives in ${soon(ms)}.`,
+    arrives: (name: string, ms: number) => `${possessive(name)} vote arrives in ${shortDuration(ms)}.`,
     nothing: 'No messages are in transit, so the nodes will soon ask each other for the missing votes.',
     proved: (node: string, needed: number) => `${node} has a quorum of ${number(needed)}. The commit vote begins.`,
     provedNote: (needed: number) => `The block is now notarised. It becomes final with ${number(needed)} commit votes in this second phase.`,
-    someFinal: (maker: string, knowing: number, here: number) => `${whose(maker)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
+    someFinal: (proposer: string, knowing: number, here: number) => `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
     someNote: 'The other nodes will finalise it when the commit votes reach them. No other block can win at this height.',
-    final: (maker: string) => `${whose(maker)} block is final on every running node.`,
-    torn: 'Network partition: neither side has a quorum.',
-    tornOne: 'Network partition: one side still has a quorum.',
-    tornNote: (needed: number, left: number, right: number) =>
+    final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
+    partitioned: 'Network partition: neither side has a quorum.',
+    partitionedWithQuorum: 'Network partition: one side still has a quorum.',
+    partitionedNote: (needed: number, left: number, right: number) =>
       `A quorum is ${number(needed)} votes. One side has ${number(left)} and the other has ${number(right)}.`,
     few: (out: string[]) => `There is no quorum without ${listed(out.slice(0, 3), Math.max(0, out.length - 3))}.`,
     fewNote: (needed: number, here: number) => `A quorum is ${number(needed)} votes, and ${number(here)} ${here === 1 ? 'node is' : 'nodes are'} running.`,
@@ -61,7 +61,7 @@ export const labText = {
     first: 'I am first!'
   },
 
-  seat: {
+  nodeStatus: {
     out: 'crashed',
     final: '✓ final',
     votes: (votes: number, needed: number) => `${votes} of ${needed}`,
@@ -93,7 +93,7 @@ export const labText = {
   split: 'Partition',
   join: 'Reconnect',
   compare: 'All rules side by side',
-  newLuck: 'New seed',
+  newSeed: 'New seed',
   nodes: 'Nodes',
   digest: 'Fingerprint of this run',
   digestNote: 'The same link gives the same four words on every device, which shows that the run is identical.',
@@ -107,7 +107,7 @@ export const labText = {
     idle: 'This node is waiting for the next round.',
     own: 'its own vote',
     arrived: 'received',
-    in: (ms: number) => `in ${soon(ms)}`,
+    in: (ms: number) => `in ${shortDuration(ms)}`,
     lost: 'lost',
     none: 'has not voted',
     knows: (blocks: number, all: number) => `This node has ${blocks} of ${plural(all, 'proposed block')}.`,
@@ -119,18 +119,18 @@ export const labText = {
     forget: 'Wipe data',
     alone: 'Isolate it',
     across: 'Switch sides',
-    cheat: 'Or make it Byzantine (break the rules):',
+    byzantine: 'Or make it Byzantine (break the rules):',
     two: 'Equivocate',
     quiet: 'Go silent',
     height: 'Fake height'
   },
   message: {
-    title: (name: string, kind: LabKind) => `${whose(name)} ${MESSAGE[kind]}`,
-    about: (maker: string, height: number, to: string) => `Sent to ${to}, for ${whose(maker)} block #${height}.`,
+    title: (name: string, kind: LabMessageKind) => `${possessive(name)} ${MESSAGE[kind]}`,
+    about: (proposer: string, height: number, to: string) => `Sent to ${to}, for ${possessive(proposer)} block #${height}.`,
     block: (height: number, to: string) => `Block #${height}, sent to ${to}.`,
-    arrives: (ms: number) => `This message arrives in ${soon(ms)}.`,
+    arrives: (ms: number) => `This message arrives in ${shortDuration(ms)}.`,
     arrived: 'This message has arrived.',
-    later: (ms: number) => `This message will be sent in ${soon(ms)}.`,
+    later: (ms: number) => `This message will be sent in ${shortDuration(ms)}.`,
     never: 'This message never arrives.',
     next: 'Next message',
     lose: 'Drop it',
@@ -143,14 +143,14 @@ export const labText = {
     changeNote: (to: string) => `${to} detects this and rejects it`
   },
 
-  act(act: Act, name: (node: number) => string): string {
+  act(act: LabAction, name: (node: number) => string): string {
     if ('message' in act) {
       const { from, to, kind } = act.message
-      const what = `${whose(name(from))} ${MESSAGE[kind]} to ${name(to)}`
+      const what = `${possessive(name(from))} ${MESSAGE[kind]} to ${name(to)}`
       return { lose: `${what} is dropped`, late: `${what} is delayed`, twice: `${what} is sent twice`, change: `${what} is corrupted` }[act.do]
     }
     if (act.do === 'split') return `Partition: ${listed(act.left.slice(0, 3).map(name), Math.max(0, act.left.length - 3))} on one side`
-    if (act.do === 'lie') return LIE[act.how](name(act.node))
+    if (act.do === 'lie') return BYZANTINE_FAULT[act.how](name(act.node))
     return { off: `${name(act.node)} crashes`, forget: `${name(act.node)} loses its data`, slow: `${name(act.node)} is slow` }[act.do]
   },
   removeAct: (what: string) => `Undo: ${what}`,
@@ -158,8 +158,8 @@ export const labText = {
   goToAct: 'Go to this moment',
 
   search: {
-    cheats: 'Search for a fork or a stall. Byzantine nodes:',
-    look: 'Search',
+    byzantineCount: 'Search for a fork or a stall. Byzantine nodes:',
+    start: 'Search',
     stop: 'Stop searching',
     show: 'Show it',
     begun: 'Searching …',
@@ -189,22 +189,22 @@ export const labText = {
     nowFinal: (height: number) => `Block #${height} now becomes final.`,
     sameTime: (height: number) => `Block #${height} becomes final at the same time as before.`,
     messages: (before: number, now: number) => `Messages for this block: ${before} → ${now}.`,
-    winner: (before: string, now: string) => (before === now ? `${whose(now)} block wins in both runs.` : `${whose(now)} block wins instead of ${whose(before)}.`)
+    winner: (before: string, now: string) => (before === now ? `${possessive(now)} block wins in both runs.` : `${possessive(now)} block wins instead of ${possessive(before)}.`)
   },
 
-  heard: {
+  recorded: {
     title: 'The last few minutes in this room',
     link: 'Your room',
     loading: 'Loading the messages that your node recorded …',
     nothing: 'Your node has not recorded any messages yet.',
     nothingNote: 'The replay starts with the next block.',
-    here: (maker: string, height: number) => `${whose(maker)} block #${height} has arrived.`,
+    here: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has arrived.`,
     several: (blocks: number, height: number) => `${capital(number(blocks))} proposals for block #${height} have arrived.`,
-    first: (maker: string) => `${maker} is ranked first.`,
-    votes: (votes: number, maker: string, height: number) => `${whose(maker)} block #${height} has ${plural(votes, 'vote')}.`,
-    proved: (maker: string, height: number) => `${whose(maker)} block #${height} has a quorum.`,
+    first: (proposer: string) => `${proposer} is ranked first.`,
+    votes: (votes: number, proposer: string, height: number) => `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
+    proved: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has a quorum.`,
     provedNote: 'The block is notarised. The second phase, the commit vote, now begins.',
-    final: (maker: string, height: number) => `${whose(maker)} block #${height} is final.`,
+    final: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is final.`,
     after: (ms: number) => `It was finalised ${seconds(ms)} after it arrived.`,
     stands: (height: number) => `Block #${height} has no quorum.`,
     standsFor: (ms: number) => `The round has lasted ${seconds(ms)} so far.`,
@@ -212,7 +212,7 @@ export const labText = {
     silent: (names: string[]) => `No messages from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
     without: (names: string[]) => `No vote had arrived from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
     all: 'All validators have voted.',
-    seat: {
+    nodeStatus: {
       away: 'silent',
       voted: 'voted',
       final: 'commit vote',
@@ -233,10 +233,10 @@ export const labText = {
     chain: 'Chain',
     own: (name: string) => `${name}, this tab`,
     about: (height: number) => `Messages from this node for block #${height}, timed from the first proposal:`,
-    said: { block: 'Its block', vote: 'Its vote', final: 'Its commit vote' },
-    nothingSaid: (height: number) => `No messages for block #${height} arrived from this node.`,
+    received: { block: 'Its block', vote: 'Its vote', final: 'Its commit vote' },
+    nothingReceived: (height: number) => `No messages for block #${height} arrived from this node.`,
     silentSince: (time: string) => `No messages have arrived from this node since ${time}.`,
-    later: (ms: number) => (ms <= 0 ? 'first' : `after ${soon(ms)}`)
+    later: (ms: number) => (ms <= 0 ? 'first' : `after ${shortDuration(ms)}`)
   },
 
   own: {
@@ -251,7 +251,7 @@ export const labText = {
     compare: 'Compare',
     remove: 'Remove',
     note: 'Write JavaScript, without access to a clock or the network. Nodes have the fields number, name, made (blocks so far) and luck (a random number). Messages have kind, height and maker (the proposer). Every node computes the same ranking, so the run is identical on every device.',
-    trouble: (ms: number, line: number | null, text: string) =>
+    scriptError: (ms: number, line: number | null, text: string) =>
       `${line === null ? 'At' : `Line ${line}, at`} ${seconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
     tooLong: 'This script would make the link longer than 2 kB, which some apps cut off. Copy and share the script itself instead.'
   },
@@ -266,11 +266,11 @@ export const labText = {
     written: 'Flawed rule',
     sound: 'Sound rule',
     fault: 'Go to the failure',
-    anew: 'Find it in another run',
+    findAgain: 'Find it in another run',
     run: (seed: number) => `This run uses seed ${seed}. Share this page’s address to reproduce it.`,
     tried: (n: number) => (n === 0 ? 'Simulating the first run …' : n === 1 ? 'One run did not fail. Trying the next …' : `${n} runs did not fail. Trying the next …`),
     forkNote: 'This is a safety violation, and the flawed rule allows it.',
-    figure: 'Metric',
+    metric: 'Metric',
     back: 'All rules',
     names: {
       'own-block-only': 'Vote only for your own block',
@@ -304,7 +304,7 @@ export const labText = {
     perBlock: 'Messages per block',
     blocks: 'Blocks',
     waits: 'waiting for finality',
-    nobody: 'No block is final yet',
+    noFinalBlock: 'No block is final yet',
     open: (name: string) => `Open the run with ${name}`,
     back: 'Back to one run'
   }

@@ -5,7 +5,7 @@
 import type { CatalogueGroup } from '../../bridge/catalogue'
 import type { Status } from '../../bridge/views'
 import { interval, percent } from '../logic/format'
-import { amountText } from '../logic/amount'
+import { formatAmount } from '../logic/amount'
 import type { RoomNumbers } from '../logic/roomNumbers'
 import { plural } from './en'
 
@@ -18,12 +18,12 @@ const MEMBERSHIP: Record<Status['room']['membership'], string> = {
 }
 
 const votes = (n: number) => plural(n, 'vote')
-const amount = (thousandths: string) => `${amountText(thousandths)} ${thousandths === '1000' ? 'unit' : 'units'}`
+const amount = (thousandths: string) => `${formatAmount(thousandths)} ${thousandths === '1000' ? 'unit' : 'units'}`
 
 function payoutText(payout: RoomNumbers['payout']): string {
   if (payout === null) return 'known only to full nodes'
-  const { amount: milli, recipients, feesToMakerMilli } = payout
-  return `${amount(milli)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToMakerMilli)} of its fees to its proposer`
+  const { amount: thousandths, recipients, feesToMakerMilli: feesToProposerPermille } = payout
+  return `${amount(thousandths)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToProposerPermille)} of its fees to its proposer`
 }
 
 /**
@@ -35,7 +35,7 @@ export interface Chapter {
   text: readonly string[]
   /** Shows the paragraphs as a sequence of steps. */
   steps?: true
-  figures?: (room: RoomNumbers) => readonly [name: string, value: string][]
+  stats?: (room: RoomNumbers) => readonly [name: string, value: string][]
   /** Links to the screens that show the chapter's subject in action. */
   links: readonly [text: string, href: string][]
 }
@@ -49,7 +49,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'An agent decides three things: which transactions go into its blocks, which of its turns it uses, and how it rates other agents’ blocks. You control these choices with a personality, a configuration file or a script.',
       'An agent never decides what is valid. Even an agent that likes every block cannot get an invalid one accepted.'
     ],
-    figures: room => [['In this room', plural(room.agents, 'agent')]],
+    stats: room => [['In this room', plural(room.agents, 'agent')]],
     links: [
       ['Your agent', '#/agent'],
       ['Your key', '#/node']
@@ -63,7 +63,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'A validator executes each block to check it, and then votes for it. The same agents usually play both roles. A block needs one proposer and more than two thirds of the validators’ votes, which is called a quorum.',
       'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.'
     ],
-    figures: room => [
+    stats: room => [
       ['Validators of the next block', String(room.quorum.validators)],
       ['Validators are chosen for', `${plural(room.terms.epochLength, 'block')}, ${plural(room.terms.lookahead, 'epoch')} in advance`],
       ['A newcomer votes', `at most ${plural(room.votesWithin, 'block')} after registering`],
@@ -87,7 +87,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'Notarised. Each validator executes the block and votes for the highest-ranked one that arrived in time. A block with more than two thirds of the votes is notarised, and the next round begins.',
       'Final. Each validator that voted for no other block at this height sends a second vote, the commit vote. With more than two thirds of the commit votes, the block is final and can no longer be replaced.'
     ],
-    figures: room => [
+    stats: room => [
       ['A block every', interval(room.intervalMs)],
       ['Timeout for each proposer', room.slotMs === null ? 'shown while a round is running' : interval(room.slotMs)],
       ['A quorum is', `${room.quorum.needed} of ${votes(room.quorum.weight)}`],
@@ -108,7 +108,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If a third or more of the votes are offline, no block becomes final until enough validators return, or until the room’s authority (usually its creator) replaces them by signing a checkpoint.',
       'The authority replaces validators automatically only when enough of them have signed a commitment to stop voting. In an open room, one Byzantine validator among them can be enough to fork the chain. A restart forced by the operator guarantees nothing. The Node screen shows which faults this room tolerates.'
     ],
-    figures: room => [
+    stats: room => [
       ['Byzantine votes tolerated', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],
       ['What an attacker needs', MEMBERSHIP[room.membership]]
     ],
@@ -126,7 +126,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'A deposit is money that an agent loses if it is caught breaking the rules. The agent can withdraw it 256 blocks after leaving. In proof-of-stake rooms, the deposit also sets the agent’s voting weight.',
       'An agent gains influence through memes, allies and trust. Influence makes it a more attractive ally, but adds no weight to its votes on blocks and cannot make an invalid block valid.'
     ],
-    figures: room => [
+    stats: room => [
       ['A newcomer gets', amount(room.terms.registrationGrant)],
       ['The next block pays', payoutText(room.payout)],
       ['A missed turn costs', `${amount(room.terms.missedSlotPenalty)}, in families that penalise missed turns`]
@@ -157,7 +157,7 @@ export const learnText = {
   messages: 'All messages',
   lessons: 'Twelve lessons',
   guide: 'Your first agent, step by step',
-  figures: 'In numbers',
+  stats: 'In numbers',
   see: 'See it',
   intro: 'These five short chapters explain how the network works. The numbers beside them are live values from your room or simulation.',
   of: {
@@ -175,7 +175,7 @@ export const learnText = {
     sound: 'Sound rule',
     rule: 'The flawed rule',
     instead: 'The sound rule',
-    figure: 'Metric',
+    metric: 'Metric',
     outcome: (written: boolean, sound: boolean) =>
       `The flawed rule ${written ? 'failed' : 'did not fail'}, and the sound rule ${sound ? 'failed' : 'did not fail'}.`
   },

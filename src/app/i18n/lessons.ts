@@ -6,7 +6,7 @@ import { plural } from './en'
 
 const time = (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`)
 
-interface Words {
+interface LessonContent {
   title: string
   /** Describes the setup in a sentence or two. */
   scene: string
@@ -140,13 +140,13 @@ const lessons = {
     againAnswers: ['Yes', 'No'],
     notes: 'Ask the class for examples of questions that a vote can settle, and of facts that no vote can change.'
   }
-} satisfies Record<string, Words>
+} satisfies Record<string, LessonContent>
 export type LessonName = keyof typeof lessons
 
 export const lessonText = {
   heading: 'Twelve lessons',
   lead: 'Each lesson takes about ten minutes. You predict what will happen, run a simulation and compare your prediction with its result.',
-  lessons: lessons as Record<LessonName, Words>,
+  lessons: lessons as Record<LessonName, LessonContent>,
   lesson: (number: number) => `Lesson ${number}`,
   done: 'done',
   predict: 'What do you expect?',
@@ -164,7 +164,7 @@ export const lessonText = {
   print: 'Print',
   written: 'Flawed rule',
   sound: 'Sound rule',
-  figure: 'Metric',
+  metric: 'Metric',
   failed: (why: string) => `The simulation failed: ${why}`,
   facts: {
     wait: (name: string, ms: number, messages: number) =>

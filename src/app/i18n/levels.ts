@@ -15,22 +15,22 @@ export const levelText = {
     design: ['Design', 'Choose the rules.']
   },
   level: (number: number) => `Level ${number}`,
-  moves: (done: number, most: number | null) =>
-    most === null
+  moves: (done: number, max: number | null) =>
+    max === null
       ? plural(done, 'move')
-      : done < most
-        ? `${plural(most - done, 'move')} left`
-        : done === most
+      : done < max
+        ? `${plural(max - done, 'move')} left`
+        : done === max
           ? 'no moves left'
-          : `${plural(done - most, 'move')} too many: undo one`,
+          : `${plural(done - max, 'move')} too many: undo one`,
   best: (moves: number) => `This level can be solved in ${plural(moves, 'move')}.`,
   solved: 'Solved',
-  solvedMark: 'solved',
+  solvedLabel: 'solved',
   next: 'Next level',
   all: 'All levels',
   free: 'Free play',
   first: 'First, make a prediction.',
-  said: (answer: string) => `You predicted: ${answer}`,
+  prediction: (answer: string) => `You predicted: ${answer}`,
   right: 'That is correct.',
   wrong: 'That is not what happened.',
 
@@ -77,13 +77,13 @@ export const levelText = {
     bothOrNone: 'So far, no side has finalised a block without the other.',
     oneSide: (deciding: readonly string[]) =>
       `${listed([...deciding].slice(0, 4), Math.max(0, deciding.length - 4))} finalised a block that the other side did not see.`,
-    nobodyOut: 'In this level you may not crash any node.',
-    turnKept: (name: string) => `${name} was ranked first, and its block still won.`,
+    noCrashes: 'In this level you may not crash any node.',
+    firstRankedWon: (name: string) => `${name} was ranked first, and its block still won.`,
     turnStolen: (winner: string, first: string) => `${winner} won block #4, although ${first} was ranked first.`,
     oneTruth: 'Honest nodes have voted for only one block from each proposer so far.',
     twoTruths: (name: string, height: number) => `${name} proposed two different blocks at height ${height}, and each received honest votes. This is called equivocation, and the two signed blocks prove it.`,
     agree: (height: number) => `All five nodes agree that block #${height} is final.`,
-    apart: (most: number, least: number) => `Some nodes have finalised block #${most}, while others are still at #${least}.`,
+    apart: (max: number, min: number) => `Some nodes have finalised block #${max}, while others are still at #${min}.`,
     stillLost: (time: number) => `The block took ${ms(time)} to become final, because a node had to request the missing vote.`,
     inHalf: (time: number) => `Block #3 became final after ${ms(time)}.`,
     honest: (name: string) => `${name} is honest and proposes only one block per turn.`,
@@ -91,22 +91,22 @@ export const levelText = {
     pace: (time: number) => `The latest block took ${ms(time)} to become final.`,
     nothingFinal: 'No new blocks are becoming final yet.',
     goesOn: (here: number, needed: number) => `The chain makes progress again: ${here} nodes are running, and a quorum is ${needed} votes.`,
-    messages: (name: string, messages: number, best: string, least: number) =>
-      messages <= least
+    messages: (name: string, messages: number, best: string, min: number) =>
+      messages <= min
         ? `${name} needs ${messages} messages per block, and no other rules need fewer.`
-        : `${name} needs ${messages} messages per block, but ${best} needs only ${least}.`,
-    waits: (name: string, time: number, best: string, least: number) =>
-      time <= least
+        : `${name} needs ${messages} messages per block, but ${best} needs only ${min}.`,
+    waits: (name: string, time: number, best: string, min: number) =>
+      time <= min
         ? `With ${name}, a block becomes final after ${ms(time)} on average. No other rules are faster.`
-        : `With ${name}, a block becomes final after ${ms(time)} on average, but ${best} takes only ${ms(least)}.`,
+        : `With ${name}, a block becomes final after ${ms(time)} on average, but ${best} takes only ${ms(min)}.`,
     comparing: 'Simulating the other rules for comparison …',
     slowNever: (name: string, blocks: number) => `${name} proposed none of the ${plural(blocks, 'final block')}.`,
     slowWon: (name: string, made: number, blocks: number) => `${name} proposed ${made} of the ${plural(blocks, 'final block')}.`,
     tooSmall: (nodes: number, honest: number, needed: number) => `${honest} of the ${nodes} nodes are voting, and a quorum is ${needed}.`,
     largeEnough: (nodes: number, needed: number) => `With ${nodes} nodes, a quorum is ${needed} votes, which is exactly the number of honest nodes.`,
     larger: (nodes: number) => `The chain makes progress with ${nodes} nodes, but fewer would be enough.`,
-    promiseKept: 'So far, no height has more than one final block.',
-    promiseBroken: (time: number) => `At ${at(time)}, two different blocks were final at the same height. Each had a quorum, because the Byzantine nodes voted for both.`
+    safetyHolds: 'So far, no height has more than one final block.',
+    safetyViolated: (time: number) => `At ${at(time)}, two different blocks were final at the same height. Each had a quorum, because the Byzantine nodes voted for both.`
   },
 
   asks: {

@@ -2,17 +2,17 @@
 import { duration } from '../logic/format'
 import { listed, plural } from './en'
 
-const whose = (name: string) => `${name}’s`
+const possessive = (name: string) => `${name}’s`
 
 export const liveText = {
   won: 'Your block won.',
   wonWithMeme: 'Your block won, and it carries your meme.',
-  voted: (name: string) => `You voted for ${whose(name)} block, and it won.`,
-  sent: (name: string) => `You proposed a block, but ${whose(name)} block won.`,
-  checked: (name: string) => `You verified that ${whose(name)} block is final.`,
-  saw: (name: string) => `${whose(name)} block won.`,
+  voted: (name: string) => `You voted for ${possessive(name)} block, and it won.`,
+  sent: (name: string) => `You proposed a block, but ${possessive(name)} block won.`,
+  checked: (name: string) => `You verified that ${possessive(name)} block is final.`,
+  saw: (name: string) => `${possessive(name)} block won.`,
   waits: 'Your block is waiting for votes.',
-  waitsFor: (name: string) => `${whose(name)} block is waiting for votes.`,
+  waitsFor: (name: string) => `${possessive(name)} block is waiting for votes.`,
   few: (names: string[]) => (names.length === 0 ? 'Only you are here now.' : `You and ${listed(names, 0)} are here.`),
   cut: 'You are cut off from the other nodes.',
 
@@ -24,7 +24,7 @@ export const liveText = {
    */
   ago: (ms: number) => (ms < 10_000 ? 'just now' : ms < 90_000 ? `${Math.floor(ms / 10_000)}0 s ago` : `${duration(ms)} ago`),
 
-  doings: 'What you can do now',
+  actions: 'What you can do now',
   meme: ['Make a meme', 'For your next block'],
   memeForNext: ['Make a meme', 'For the next visitor'],
   answer: (name: string) => [`Answer ${name}`, 'Alliance offered'],

@@ -1,6 +1,6 @@
 /** Text for the Turns screen. */
 import type { ClaimView, MiningStatus } from '../../bridge/views'
-import type { CheckName, Undelivered } from '../logic/mining'
+import type { CheckName, DeliveryProblem } from '../logic/mining'
 import { duration } from '../logic/format'
 import { plural } from './en'
 
@@ -67,7 +67,7 @@ export const miningText = {
       'no-direct-link': 'Your blocks travel through a relay and may arrive too late. The Node screen shows why there is no direct connection.',
       'no-relay': 'No relay server is responding, so other browsers cannot find yours. Reload the page, or ask the teacher for a new link.',
       'lost-turns': 'At least half of your recent blocks did not win. Other proposers ranked higher, or your connection is slower than theirs.'
-    } satisfies Record<Undelivered, string>
+    } satisfies Record<DeliveryProblem, string>
   },
   history: {
     heading: 'Who proposed the recent blocks',

@@ -1,5 +1,5 @@
 /** Text for the Node screen. */
-import type { LightWayView, SignatureCountView } from '../../bridge/views'
+import type { LightSyncView, SignatureCountView } from '../../bridge/views'
 import { byteSize, percent } from '../logic/format'
 
 export const nodeText = {
@@ -79,9 +79,9 @@ export const nodeText = {
     unknown: 'Not registered yet.'
   },
   validator: 'This agent votes on the next block.',
-  says: 'Availability',
-  saysNote: 'If you are away or in maintenance, you leave the validator set within a few blocks, so the others do not wait for your votes. You rejoin it a few blocks after you become active again.',
-  saysChoice: { active: 'active', inactive: 'away', maintenance: 'in maintenance' },
+  availability: 'Availability',
+  availabilityNote: 'If you are away or in maintenance, you leave the validator set within a few blocks, so the others do not wait for your votes. You rejoin it a few blocks after you become active again.',
+  availabilityChoice: { active: 'active', inactive: 'away', maintenance: 'in maintenance' },
   produce: 'Propose blocks',
   produceNote: 'In this family of rules, only nodes that opt in get turns to propose. Your node opts in when it starts, and it votes either way.',
   leave: 'Leave the network',
@@ -106,7 +106,7 @@ export const nodeText = {
     signaturesValue: ({ known, here, elsewhere }: SignatureCountView) =>
       `${here} by the node, ${elsewhere} by its helper thread, and ${known} found in the cache (${percent((1000 * known) / Math.max(1, known + here + elsewhere))})`,
     light: 'Light sync',
-    lightValue: ({ bytesRead, firstHeadMs, newestHeadMs }: LightWayView) =>
+    lightValue: ({ bytesRead, firstHeadMs, newestHeadMs }: LightSyncView) =>
       `${byteSize(bytesRead)} downloaded; ${firstHeadMs === null ? 'no block verified yet' : firstHeadMs === 0 ? 'started from a stored block' : `first block verified after ${firstHeadMs} ms`}${newestHeadMs === null ? '' : `, the newest after ${newestHeadMs} ms`}`,
     reasons: 'Reasons for not accepting',
     network: 'Network',

@@ -32,10 +32,10 @@ export const roomText = {
       ]
     } satisfies Record<RoomRules['membership'], [string, string]>,
     authority: 'Authority',
-    nobody: 'none',
+    noAuthority: 'none',
     may: 'The authority can change the family of rules and the block interval (5 seconds is easier to follow in class). It can also replace missing validators when there is no quorum.',
     mayInvite: 'The authority can invite members, change the family of rules, and replace missing validators when there is no quorum.',
-    nobodyMay: 'This room has no authority, so only a quorum of validators can change its rules.',
+    noAuthorityNote: 'This room has no authority, so only a quorum of validators can change its rules.',
     recovery: 'Recovery',
     /**
      * For each mode: its name, what it does, and its tolerance in the words of README and PROTOCOL.

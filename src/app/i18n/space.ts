@@ -24,8 +24,8 @@ export const spaceText = {
    * counts.
    */
   over: ({ countedBytes, votes, plots }: SpaceView): string | null => {
-    const kept = plots.reduce((sum, { leaves }) => sum + 32 * leaves, 0)
-    if (countedBytes === null || kept <= countedBytes) return null
+    const totalBytes = plots.reduce((sum, { leaves }) => sum + 32 * leaves, 0)
+    if (countedBytes === null || totalBytes <= countedBytes) return null
     return `When choosing proposers, this room counts at most ${size(countedBytes)} per agent, starting with the largest plots${votes ? '. All of your space counts towards your voting weight' : ''}.`
   },
   small: 'Your agent automatically creates a small plot, a file that reserves disk space. A larger plot takes a while to create, but wins more blocks.',
@@ -39,8 +39,8 @@ export const spaceText = {
   list: 'Your plots',
   name: ({ leaves }: PlotView) => (leaves === 0 ? 'Not a valid plot file' : size(32 * leaves)),
   /** @param next The height of the block that is currently being decided. */
-  state: ({ state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble }: PlotView, next: number): string => {
-    if (trouble !== null) return trouble
+  state: ({ state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble: error }: PlotView, next: number): string => {
+    if (error !== null) return error
     if (state === 'making')
       return leftMs === null ? 'starting…' : `${Math.floor((100 * made) / parts)} %, ${duration(leftMs)} left${onCard ? ', using the graphics card' : ''}`
     if (state === 'waiting') return made === 0 ? 'queued' : `stopped at ${Math.floor((100 * made) / parts)} %`
@@ -59,7 +59,7 @@ export const spaceText = {
       ? `The graphics card searches plots ${times.toFixed(1)} times as fast as the processor, and is used for plots of 256 MiB or more.`
       : 'The graphics card is not used to search plots, because it is slower than the processor.'
   },
-  mended: (parts: number) => `Repaired ${plural(parts, 'damaged part')}.`,
+  repaired: (parts: number) => `Repaired ${plural(parts, 'damaged part')}.`,
   pause: 'Stop',
   resume: 'Resume',
   check: 'Verify',

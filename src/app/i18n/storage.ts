@@ -12,7 +12,7 @@ export const storageText = {
   budgetValue: (bytes: number) => `${byteSize(bytes)}; above this, blocks older than the newest snapshot are deleted`,
   noBudget: 'No limit: all blocks are stored',
   bar: (used: number, budget: number) => `${byteSize(used)} of the ${byteSize(budget)} budget used`,
-  kept: 'Persistent',
+  persistent: 'Persistent',
   persisted: 'Yes: the browser will not delete this data automatically',
   notPersisted:
     'No: the browser may delete this data when the disk is full, when a private window closes, or (in Safari) after a week without a visit. Save your key to keep this agent.',
@@ -24,7 +24,7 @@ export const storageText = {
     hits + misses === 0
       ? `${plural(states, 'state')}; no lookups yet`
       : `${plural(states, 'state')}; ${hits} of ${hits + misses} lookups were found in the cache`,
-  trouble: 'Needs attention',
+  warning: 'Needs attention',
   snapshots: 'Snapshots',
   snapshotsNote: 'A snapshot is a saved copy of the state, and your node restarts from the newest one. Data that is unchanged between snapshots is stored only once.',
   noSnapshots: (every: number) => `There are no snapshots yet. The first is taken after ${every} final blocks.`,
@@ -57,7 +57,7 @@ export const storageText = {
   importPassphrase: 'Passphrase, if the key is encrypted',
   importDo: 'Check and import',
   importing: 'Checking roots, blocks and certificates…',
-  importTooLarge: (most: number) => `This file is larger than ${byteSize(most)}, so it cannot be an exported node.`,
+  importTooLarge: (maxBytes: number) => `This file is larger than ${byteSize(maxBytes)}, so it cannot be an exported node.`,
   importGone: 'This file was changed, moved or deleted after you chose it. Choose it again.',
   imported: (height: number, agent: string) => `Imported up to final block #${height}, as agent ${agent}.`,
   importUndone: (message: string) => `Nothing was imported, and your node is unchanged. ${message}`,

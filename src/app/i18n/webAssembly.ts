@@ -15,7 +15,7 @@ export const webAssemblyText = {
     lead: 'Quorumble needs WebAssembly to run a node, the simulation and the lab. The content security policy of this site forbids it. No setting of your browser changes that.',
     remedies: [['The site’s operator', "Add 'wasm-unsafe-eval' to script-src in the Content-Security-Policy header."]]
   },
-  dataKept: 'If you have taken part from this browser before, your key and your chain are unchanged.',
+  dataUnchanged: 'If you have taken part from this browser before, your key and your chain are unchanged.',
   reload: 'Reload',
   learn: 'Read the concepts'
 } as const

@@ -2,7 +2,7 @@
 import { listed, plural } from './en'
 
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
-const whose = (name: string, mine: boolean) => (mine ? 'your' : `${name}’s`)
+const possessive = (name: string, mine: boolean) => (mine ? 'your' : `${name}’s`)
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 const votes = (have: number, all: number) => `${have} of ${plural(all, 'vote')}`
 /** Times older than this are shown with their date, because the time alone could mean yesterday. */
@@ -31,9 +31,9 @@ export const whyText = {
   goneNote: 'The block has not arrived yet, or your node no longer stores it.',
 
   block: {
-    won: (name: string, mine: boolean) => `Why did ${whose(name, mine)} block win?`,
-    waits: (name: string, mine: boolean) => `Why is ${whose(name, mine)} block not final yet?`,
-    lost: (name: string, mine: boolean) => `Why did ${whose(name, mine)} block lose?`,
+    won: (name: string, mine: boolean) => `Why did ${possessive(name, mine)} block win?`,
+    waits: (name: string, mine: boolean) => `Why is ${possessive(name, mine)} block not final yet?`,
+    lost: (name: string, mine: boolean) => `Why did ${possessive(name, mine)} block lose?`,
     sent: (count: number, name: string, mine: boolean) => (count > 1 ? `${count} blocks were proposed.` : `${mine ? 'You' : name} proposed a block.`),
     offer: 'These blocks compete for the same position in the chain, and only one can win.',
     place: (name: string, mine: boolean, rank: number) => `${mine ? 'You were' : `${name} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,
@@ -53,7 +53,7 @@ export const whyText = {
     then: 'With enough votes, the block becomes final.',
     thenNote: 'The nodes collect the votes automatically. Until the block is final, another block can still replace it.',
     withNext: 'The block becomes final automatically, either with its own commit votes or together with a later block that builds on it.',
-    other: (name: string, mine: boolean) => `${capital(whose(name, mine))} block became final at this height.`,
+    other: (name: string, mine: boolean) => `${capital(possessive(name, mine))} block became final at this height.`,
     one: 'Only one block can be final at each height. The transactions of the losing block are not lost, and can be included in a later block.',
     twice: (name: string, mine: boolean) => `${mine ? 'You' : name} signed two different blocks for the same height (equivocation), which disqualifies a proposer from the round.`,
     twiceNote: 'Both blocks are signed with the same key. Any node can submit them as proof, and the proposer then loses its place as a validator.'
@@ -76,7 +76,7 @@ export const whyText = {
     openTab: 'open another tab, which takes over from one of the missing validators.',
     cut: 'You cut yourself off, so your node cannot send or receive votes.',
     reconnect: 'press “Reconnect” on the Live screen. Your node then synchronises its chain with the others.',
-    goOn: 'wait for the missing validators, or force a restart with those present.',
+    waitOrRestart: 'wait for the missing validators, or force a restart with those present.',
     nothingFinal,
     banner: (since: string | null, count: number, need: number, all: number) =>
       `${nothingFinal(since)}: ${missing(count).toLowerCase()}.${all === 1 ? '' : ` A quorum is ${need} of ${all}.`}`,
@@ -86,13 +86,13 @@ export const whyText = {
     unseenNote: 'A light node only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',
     waitingFor: (names: string[], more: number) => `Waiting for ${listed(names, more)}.`,
     you: 'You opened this room, so you can force a restart without the missing validators. Blocks finalised elsewhere in the meantime would be lost.',
-    couldGoOn: (name: string) => `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
-    goesOn: (name: string) =>
+    authorityCanRestart: (name: string) => `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
+    authorityRecovers: (name: string) =>
       `${name} opened this room. It replaces the missing validators automatically only if enough others are online to prove that the missing ones cannot finalise blocks elsewhere. Otherwise the room pauses until they return or its operator forces a restart.`,
     whenBack: (name: string) =>
       `${name} opened this room and is offline. The room resumes when enough validators return, and fewer may be enough once ${name} is back.`,
     nextTab: (name: string) => `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
-    nobodyCould: 'This room has no authority that could restart it, so it must wait for the missing validators.',
+    noAuthority: 'This room has no authority that could restart it, so it must wait for the missing validators.',
     leaks: (heights: number) =>
       `After ${heights} consecutive blocks that are not final, the online validators can continue without the others. Validators that were only disconnected may then end up on a different chain.`,
     reopen: 'Each tab that you reopen in this browser takes over from one of the missing validators.'

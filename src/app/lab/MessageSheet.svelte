@@ -1,25 +1,25 @@
 <script lang="ts">
-  import type { Act, MessageName } from '../../bridge/lab'
+  import type { LabAction, LabMessageId } from '../../bridge/lab'
   import { t } from '../i18n'
   import { labText } from '../i18n/lab'
-  import Mark from '../components/Mark.svelte'
-  import { LATE_MS, onMessage } from './deeds'
+  import Avatar from '../components/Mark.svelte'
+  import { DELAY_MS, messageFaults } from './deeds'
   import type { Lab } from './labState.svelte'
   import { ARRIVED } from './moment'
 
   /** Describes the selected message and offers the faults that can be applied to it. */
-  let { lab, message }: { lab: Lab; message: MessageName } = $props()
+  let { lab, message }: { lab: Lab; message: LabMessageId } = $props()
 
   const trace = $derived(lab.trace!)
   const { names } = $derived(trace.room)
   const index = $derived(lab.chosenMessage)
   const to = $derived(names[message.to]!)
-  const about = $derived.by(() => {
+  const description = $derived.by(() => {
     const { message: text } = labText
     if (message.kind === 'block' || index === null) return text.block(message.height, to)
     return text.about(names[trace.blocks[trace.messages.block[index]!]!.maker]!, message.height, to)
   })
-  const when = $derived.by(() => {
+  const arrivalText = $derived.by(() => {
     const { message: text } = labText
     if (index === null) return ''
     const { sentAt, arriveAt, fate } = trace.messages
@@ -27,12 +27,12 @@
     if (fate[index] !== ARRIVED) return text.never
     return arriveAt[index]! > lab.at ? text.arrives(arriveAt[index]! - lab.at) : text.arrived
   })
-  const touch = (act: Act) => lab.act([...lab.script.acts, act])
+  const addFault = (act: LabAction) => lab.setFaults([...lab.script.acts, act])
 
-  const acts = $derived(onMessage(message))
-  const deeds = $derived([
+  const acts = $derived(messageFaults(message))
+  const faultOptions = $derived([
     { key: 'D', text: labText.message.lose, note: labText.message.loseNote(to), act: acts.d },
-    { key: 'L', text: labText.message.late, note: labText.message.lateNote(LATE_MS), act: acts.l },
+    { key: 'L', text: labText.message.late, note: labText.message.lateNote(DELAY_MS), act: acts.l },
     { key: '2', text: labText.message.twice, note: labText.message.twiceNote(to), act: acts[2] },
     { key: 'C', text: labText.message.change, note: labText.message.changeNote(to), act: acts.c }
   ])
@@ -40,14 +40,14 @@
 
 <section class="sheet" aria-label={labText.message.title(names[message.from]!, message.kind)}>
   <header>
-    <h2><Mark publicKey={String(message.from)} size="30px" /> {labText.message.title(names[message.from]!, message.kind)}</h2>
+    <h2><Avatar publicKey={String(message.from)} size="30px" /> {labText.message.title(names[message.from]!, message.kind)}</h2>
     <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
   </header>
-  <p class="muted">{about} {when}</p>
+  <p class="muted">{description} {arrivalText}</p>
   <ul>
-    {#each deeds as { key, text, note, act } (key)}
+    {#each faultOptions as { key, text, note, act } (key)}
       <li>
-        <button type="button" onclick={() => touch(act)}>
+        <button type="button" onclick={() => addFault(act)}>
           <span><b>{text}</b><small>{note}</small></span>
           <kbd>{key}</kbd>
         </button>

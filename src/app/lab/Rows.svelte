@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { LabScript } from '../../bridge/lab'
   import { labText } from '../i18n/lab'
-  import Mark from '../components/Mark.svelte'
+  import Avatar from '../components/Mark.svelte'
   import { dueAt, outcomeOf } from './compare'
-  import { figuresOf } from './figures'
+  import { statsOf } from './figures'
   import type { Trace } from './trace'
 
   /**
@@ -13,12 +13,12 @@
   let {
     runs,
     at,
-    ongo,
+    onseek,
     onopen = null
   }: {
     runs: readonly { name: string; note: string; script: LabScript; trace: Trace | null }[]
     at: number
-    ongo: (time: number) => void
+    onseek: (time: number) => void
     onopen?: ((script: LabScript) => void) | null
   } = $props()
 
@@ -26,24 +26,24 @@
   const until = $derived(Math.max(1, ...runs.map(({ trace }) => trace?.until ?? 0)))
   const x = (time: number) => (time / until) * width
 
-  interface Shown {
+  interface BlockMarker {
     height: number
-    struckAt: number
+    proposedAt: number
     finalAt: number | null
-    maker: number | null
+    proposer: number | null
   }
-  const blocksOf = (trace: Trace): Shown[] =>
-    trace.stories.map(story => {
-      const { finalAt, maker } = outcomeOf(trace, story)
-      return { height: story.height, proposedAt: dueAt(trace, story), finalAt, proposer: maker }
+  const blocksOf = (trace: Trace): BlockMarker[] =>
+    trace.timelines.map(timeline => {
+      const { finalAt, proposer } = outcomeOf(trace, timeline)
+      return { height: timeline.height, proposedAt: dueAt(trace, timeline), finalAt, proposer }
     })
   /** A block that is still not final this long after it was due is shown as waiting. */
-  const WAITED_MS = 600
+  const WAIT_THRESHOLD_MS = 600
 </script>
 
 <div class="rows">
   {#each runs as { name, note, script, trace } (name)}
-    {@const figures = trace === null ? null : figuresOf(trace)}
+    {@const stats = trace === null ? null : statsOf(trace)}
     <article>
       <div>
         <h2>
@@ -53,32 +53,32 @@
       </div>
       <div class="line" bind:clientWidth={width}>
         {#if trace !== null}
-          {#each blocksOf(trace) as { height, struckAt, finalAt, maker } (height)}
-            {@const waited = (finalAt ?? trace.until) - struckAt > WAITED_MS}
-            {#if waited}<span class="waits" style:left="{x(struckAt)}px" style:width="{x((finalAt ?? trace.until) - struckAt)}px" title={labText.rows.waits}
+          {#each blocksOf(trace) as { height, proposedAt, finalAt, proposer } (height)}
+            {@const waited = (finalAt ?? trace.until) - proposedAt > WAIT_THRESHOLD_MS}
+            {#if waited}<span class="waits" style:left="{x(proposedAt)}px" style:width="{x((finalAt ?? trace.until) - proposedAt)}px" title={labText.rows.waits}
               ></span>{/if}
-            <span class={['block', finalAt === null && 'open']} style:left="{x(finalAt ?? struckAt)}px">
-              {#if maker !== null}<Mark publicKey={String(maker)} size="17px" />{/if}{height}
+            <span class={['block', finalAt === null && 'open']} style:left="{x(finalAt ?? proposedAt)}px">
+              {#if proposer !== null}<Avatar publicKey={String(proposer)} size="17px" />{/if}{height}
             </span>
           {/each}
           <i style:left="{x(at)}px"></i>
-          <input type="range" min="0" max={until} value={at} aria-label="{labText.slider}: {name}" oninput={event => ongo(Number(event.currentTarget.value))} />
+          <input type="range" min="0" max={until} value={at} aria-label="{labText.slider}: {name}" oninput={event => onseek(Number(event.currentTarget.value))} />
         {/if}
       </div>
       <dl>
-        {#if figures === null}<dd class="muted">{trace === null ? '…' : labText.rows.nobody}</dd>
+        {#if stats === null}<dd class="muted">{trace === null ? '…' : labText.rows.noFinalBlock}</dd>
         {:else}
           <div>
             <dt>{labText.rows.timeToFinal}</dt>
-            <dd>{(figures.wait / 1000).toFixed(2)} s</dd>
+            <dd>{(stats.finalityMs / 1000).toFixed(2)} s</dd>
           </div>
           <div>
             <dt>{labText.rows.perBlock}</dt>
-            <dd>{Math.round(figures.messages)}</dd>
+            <dd>{Math.round(stats.messages)}</dd>
           </div>
           <div>
             <dt>{labText.rows.blocks}</dt>
-            <dd>{figures.blocks}</dd>
+            <dd>{stats.blocks}</dd>
           </div>
         {/if}
       </dl>

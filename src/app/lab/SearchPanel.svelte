@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { played } from '../../bridge/labLink'
+  import { scriptWithCastNames } from '../../bridge/labLink'
   import { labText } from '../i18n/lab'
-  import type { Hunt } from './hunt.svelte'
+  import type { BackgroundSearch } from './hunt.svelte'
   import type { Lab } from './labState.svelte'
 
   /**
@@ -9,40 +9,40 @@
    * can start a search here. Otherwise the panel appears only while a search is running or has a
    * result.
    */
-  let { lab, hunt, isOpen }: { lab: Lab; hunt: Hunt; isOpen: boolean } = $props()
+  let { lab, search, isOpen }: { lab: Lab; search: BackgroundSearch; isOpen: boolean } = $props()
 
   const { search: text } = labText
   const id = $props.id()
   const nodes = $derived(lab.trace?.nodes ?? 0)
-  const most = $derived(Math.max(0, Math.min(7, nodes - 2)))
-  let cheats = $state(1)
-  const told = $derived.by(() => {
-    if (hunt.failure !== null) return labText.failed(hunt.failure)
-    if (hunt.found !== null) return text.found(hunt.found.what, hunt.found.script.acts.length)
-    if (hunt.isOn && hunt.tried === 0) return text.begun
-    return hunt.tried === 0 ? '' : text.tried(hunt.tried)
+  const maxByzantine = $derived(Math.max(0, Math.min(7, nodes - 2)))
+  let byzantineCount = $state(1)
+  const statusText = $derived.by(() => {
+    if (search.failure !== null) return labText.failed(search.failure)
+    if (search.found !== null) return text.found(search.found.what, search.found.script.acts.length)
+    if (search.isRunning && search.tried === 0) return text.begun
+    return search.tried === 0 ? '' : text.tried(search.tried)
   })
-  const begin = () => hunt.begin(played({ script: lab.script, ...(lab.cast === null ? {} : { cast: lab.cast }) }), Math.min(cheats, most))
+  const start = () => search.start(scriptWithCastNames({ script: lab.script, ...(lab.cast === null ? {} : { cast: lab.cast }) }), Math.min(byzantineCount, maxByzantine))
 
   async function show() {
-    const { script, at } = hunt.found!
-    hunt.found = null
+    const { script, at } = search.found!
+    search.found = null
     await lab.open(script, at)
   }
 </script>
 
-{#if isOpen || hunt.isOn || hunt.found !== null}
+{#if isOpen || search.isRunning || search.found !== null}
   <div class="flow">
-    {#if isOpen && !hunt.isOn}
-      <label for="{id}-cheats">{text.cheats}</label>
-      <select id="{id}-cheats" bind:value={cheats}>
-        {#each Array.from({ length: most + 1 }, (_, i) => i) as count (count)}<option value={count}>{count}</option>{/each}
+    {#if isOpen && !search.isRunning}
+      <label for="{id}-cheats">{text.byzantineCount}</label>
+      <select id="{id}-cheats" bind:value={byzantineCount}>
+        {#each Array.from({ length: maxByzantine + 1 }, (_, i) => i) as count (count)}<option value={count}>{count}</option>{/each}
       </select>
-      <button class="button" type="button" onclick={begin}>{text.look}</button>
+      <button class="button" type="button" onclick={start}>{text.start}</button>
     {/if}
-    {#if hunt.isOn}<button class="button" type="button" onclick={() => hunt.stop()}>{text.stop}</button>{/if}
-    <span class="small" role="status">{told}</span>
-    {#if hunt.found !== null}<button class="button primary" type="button" onclick={show}>{text.show}</button>{/if}
+    {#if search.isRunning}<button class="button" type="button" onclick={() => search.stop()}>{text.stop}</button>{/if}
+    <span class="small" role="status">{statusText}</span>
+    {#if search.found !== null}<button class="button primary" type="button" onclick={show}>{text.show}</button>{/if}
   </div>
 {/if}
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { labText } from '../i18n/lab'
   import { useApp } from '../context'
-  import Mark from '../components/Mark.svelte'
-  import type { Reel } from './reel.svelte'
-  import { layoutOf, MANY, type Point } from './layout'
-  import { nameOf, type Seat } from './moment'
-  import { paint, placeOf } from './painter'
+  import Avatar from '../components/Mark.svelte'
+  import type { Playback } from './reel.svelte'
+  import { layoutOf, COMPACT_NODE_COUNT, type Point } from './layout'
+  import { messageNameOf, type NodeSnapshot } from './moment'
+  import { paint, messagePosition } from './painter'
   import { readPalette, watchPalette, type Palette } from './palette'
-  import type { Said } from './say'
+  import type { Narration } from './say'
 
   /**
    * The interactive diagram of a run at one point in time. A tap selects a message, a line drawn
@@ -17,32 +17,32 @@
    * node knows; null shows the whole network.
    */
   let {
-    lab,
-    said,
-    oncut,
-    isBlind = false,
-    heardBy = null,
-    after = labText.future
-  }: { lab: Reel; said: Said; oncut?: (left: number[]) => void; isBlind?: boolean; heardBy?: number | null; after?: string } = $props()
+    playback,
+    narration,
+    onpartition,
+    hidesFuture = false,
+    observer = null,
+    futureLabel = labText.future
+  }: { playback: Playback; narration: Narration; onpartition?: (left: number[]) => void; hidesFuture?: boolean; observer?: number | null; futureLabel?: string } = $props()
   const { session } = useApp()
 
   /** A tap selects the nearest message within this distance. */
-  const REACH = 24
+  const HIT_RADIUS_PX = 24
   /** A pointer that moves less than this counts as a tap. */
-  const STROKE = 10
+  const MIN_DRAG_PX = 10
 
-  const trace = $derived(lab.trace!)
-  const moment = $derived(lab.moment!)
+  const trace = $derived(playback.trace!)
+  const moment = $derived(playback.moment!)
   let width = $state(0)
   let height = $state(0)
   let palette = $state.raw<Palette | null>(null)
   const layout = $derived(layoutOf(width, height, trace.nodes))
-  const marks = $derived(Array.from({ length: trace.nodes }, (_, node) => session.view.markOf(String(node))))
-  const isMany = $derived(trace.nodes >= MANY)
-  const leader = $derived(moment.leader === null ? null : trace.blocks[moment.leader]!)
-  const looked = $derived(lab.chosenMessage !== null ? placeOf({ trace, layout, moment }, lab.chosenMessage) : layout.centre)
+  const avatars = $derived(Array.from({ length: trace.nodes }, (_, node) => session.view.avatarOf(String(node))))
+  const isCompact = $derived(trace.nodes >= COMPACT_NODE_COUNT)
+  const leadingBlock = $derived(moment.leadingBlock === null ? null : trace.blocks[moment.leadingBlock]!)
+  const gazeTarget = $derived(playback.chosenMessage !== null ? messagePosition({ trace, layout, moment }, playback.chosenMessage) : layout.centre)
 
-  function theme(canvas: HTMLCanvasElement) {
+  function trackTheme(canvas: HTMLCanvasElement) {
     const read = () => (palette = readPalette(canvas.parentElement!))
     read()
     return watchPalette(read)
@@ -57,71 +57,71 @@
       const context = canvas.getContext('2d')
       if (context === null) return
       context.setTransform(scale, 0, 0, scale, 0, 0)
-      paint(context, { trace, script: lab.script, moment, layout, palette, marks, chosen: lab.chosenMessage, isBlind, heardBy })
+      paint(context, { trace, script: playback.script, moment, layout, palette, avatars, chosen: playback.chosenMessage, hidesFuture, observer })
     })
   }
 
-  const look = ({ x, y }: Point): [number, number] => {
-    const far = Math.hypot(looked.x - x, looked.y - y) || 1
-    return [(looked.x - x) / far, (looked.y - y) / far]
+  const gazeFrom = ({ x, y }: Point): [number, number] => {
+    const length = Math.hypot(gazeTarget.x - x, gazeTarget.y - y) || 1
+    return [(gazeTarget.x - x) / length, (gazeTarget.y - y) / length]
   }
 
   // --------------------------------------------------------------------------------- pointer input
 
-  let stroke = $state.raw<{ from: Point; to: Point; isCut: boolean; at: number } | null>(null)
+  let stroke = $state.raw<{ from: Point; to: Point; isPartition: boolean; at: number } | null>(null)
   const pointAt = (event: PointerEvent): Point => {
     const { left, top } = (event.currentTarget as HTMLElement).getBoundingClientRect()
     return { x: event.clientX - left, y: event.clientY - top }
   }
   const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y)
 
-  function begin(event: PointerEvent) {
-    if (isBlind || event.button !== 0 || (event.target as HTMLElement).closest('button')) return
+  function startDrag(event: PointerEvent) {
+    if (hidesFuture || event.button !== 0 || (event.target as HTMLElement).closest('button')) return
     const from = pointAt(event)
     ;(event.currentTarget as HTMLElement).setPointerCapture(event.pointerId)
-    lab.isPlaying = false
+    playback.isPlaying = false
     const along = layout.isTall ? from.y : from.x
-    stroke = { from, to: from, isCut: oncut !== undefined && along > layout.from && along < layout.to, at: lab.at }
+    stroke = { from, to: from, isPartition: onpartition !== undefined && along > layout.from && along < layout.to, at: playback.at }
   }
   function drag(event: PointerEvent) {
     if (stroke === null) return
     stroke = { ...stroke, to: pointAt(event) }
-    if (stroke.isCut || distance(stroke.from, stroke.to) < STROKE) return
+    if (stroke.isPartition || distance(stroke.from, stroke.to) < MIN_DRAG_PX) return
     const moved = layout.isTall ? stroke.from.y - stroke.to.y : stroke.from.x - stroke.to.x
-    lab.goTo(trace.scale.time(Math.max(0, trace.scale.place(stroke.at) + moved / layout.pace)))
+    playback.goTo(trace.scale.time(Math.max(0, trace.scale.position(stroke.at) + moved / layout.pixelsPerMs)))
   }
-  function end() {
+  function endDrag() {
     if (stroke === null) return
-    const { from, to, isCut } = stroke
+    const { from, to, isPartition } = stroke
     stroke = null
-    if (distance(from, to) < STROKE) return choose(from)
-    if (!isCut) return
+    if (distance(from, to) < MIN_DRAG_PX) return selectMessageAt(from)
+    if (!isPartition) return
     const side = ({ x, y }: Point) => (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x) > 0
     const left = layout.nodes.flatMap((place, node) => (side(place) ? [node] : []))
-    if (left.length > 0 && left.length < trace.nodes) oncut?.(left)
+    if (left.length > 0 && left.length < trace.nodes) onpartition?.(left)
   }
-  function choose(point: Point) {
-    const near = moment.flying
-      .map(index => ({ index, away: distance(placeOf({ trace, layout, moment }, index), point) }))
-      .filter(({ away }) => away < REACH)
+  function selectMessageAt(point: Point) {
+    const near = moment.inFlight
+      .map(index => ({ index, away: distance(messagePosition({ trace, layout, moment }, index), point) }))
+      .filter(({ away }) => away < HIT_RADIUS_PX)
       .sort((a, b) => a.away - b.away)[0]
-    lab.chosen = near === undefined ? null : { message: nameOf(trace, near.index) }
+    playback.chosen = near === undefined ? null : { message: messageNameOf(trace, near.index) }
   }
 
-  function heardOf(node: number, { isOut, isFinal, isProved, votes, finals }: Seat): string {
-    const { seat: text } = labText.heard
-    if (isOut) return text.away
-    if (node === heardBy) return isFinal ? labText.seat.final : isProved ? text.finals(finals.length) : votes.length > 0 ? text.votes(votes.length) : ''
-    return finals.length > 0 ? text.final : votes.length > 0 ? text.voted : ''
+  function observedStatusOf(node: number, { isDown, isFinal, isNotarised, votes, finalVotes }: NodeSnapshot): string {
+    const { nodeStatus: text } = labText.recorded
+    if (isDown) return text.away
+    if (node === observer) return isFinal ? labText.nodeStatus.final : isNotarised ? text.finals(finalVotes.length) : votes.length > 0 ? text.votes(votes.length) : ''
+    return finalVotes.length > 0 ? text.final : votes.length > 0 ? text.voted : ''
   }
-  const stateOf = (node: number): string => {
-    const seat = moment.seats[node]!
+  const statusOf = (node: number): string => {
+    const nodeState = moment.nodeStates[node]!
     const { quorum } = trace.room
-    if (heardBy !== null) return heardOf(node, seat)
-    if (seat.isOut) return labText.seat.out
-    if (moment.story === null) return ''
-    if (seat.isFinal) return labText.seat.final
-    return seat.isProved ? labText.seat.finals(seat.finals.length, quorum) : labText.seat.votes(seat.votes.length, quorum)
+    if (observer !== null) return observedStatusOf(node, nodeState)
+    if (nodeState.isDown) return labText.nodeStatus.out
+    if (moment.timeline === null) return ''
+    if (nodeState.isFinal) return labText.nodeStatus.final
+    return nodeState.isNotarised ? labText.nodeStatus.finals(nodeState.finalVotes.length, quorum) : labText.nodeStatus.votes(nodeState.votes.length, quorum)
   }
 </script>
 
@@ -130,51 +130,51 @@
   class="stage"
   bind:clientWidth={width}
   bind:clientHeight={height}
-  onpointerdown={begin}
+  onpointerdown={startDrag}
   onpointermove={drag}
-  onpointerup={end}
+  onpointerup={endDrag}
   onpointercancel={() => (stroke = null)}
 >
-  <canvas aria-hidden="true" {@attach theme} {@attach draw}></canvas>
+  <canvas aria-hidden="true" {@attach trackTheme} {@attach draw}></canvas>
   {#if !layout.isTall}
     <span class="side">{labText.past}</span>
-    <span class="side after" style:left="{layout.to + 14}px">{after}</span>
+    <span class="side after" style:left="{layout.to + 14}px">{futureLabel}</span>
   {/if}
-  {#if leader !== null && !isMany && moment.split === null}
-    {@const isFinal = moment.seats.some(seat => seat.isFinal)}
-    {@const isProved = moment.seats.some(seat => seat.isProved)}
-    <div class={['next', isFinal ? 'final' : isProved && 'proved']} style:left="{layout.centre.x}px" style:top="{layout.centre.y}px">
-      <Mark publicKey={String(leader.maker)} size="22px" />
-      <b>#{leader.height}</b>
-      <small>{isFinal ? labText.block.final : isProved ? labText.block.proved : labText.block.voting}</small>
+  {#if leadingBlock !== null && !isCompact && moment.partition === null}
+    {@const isFinal = moment.nodeStates.some(nodeState => nodeState.isFinal)}
+    {@const isNotarised = moment.nodeStates.some(nodeState => nodeState.isNotarised)}
+    <div class={['next', isFinal ? 'final' : isNotarised && 'proved']} style:left="{layout.centre.x}px" style:top="{layout.centre.y}px">
+      <Avatar publicKey={String(leadingBlock.maker)} size="22px" />
+      <b>#{leadingBlock.height}</b>
+      <small>{isFinal ? labText.block.final : isNotarised ? labText.block.proved : labText.block.voting}</small>
     </div>
   {/if}
   {#each layout.nodes as place, node (node)}
     {@const isAbove = !layout.isTall && place.y < layout.centre.y - 4}
     <button
       type="button"
-      class={{ node: true, chosen: lab.chosen !== null && 'node' in lab.chosen && lab.chosen.node === node, many: isMany }}
+      class={{ node: true, chosen: playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node, many: isCompact }}
       style:left="{place.x}px"
       style:top="{place.y}px"
-      style:--size="{layout.node}px"
-      aria-label="{trace.room.names[node]}, {stateOf(node)}"
-      aria-pressed={lab.chosen !== null && 'node' in lab.chosen && lab.chosen.node === node}
-      onclick={() => (lab.chosen = lab.chosen !== null && 'node' in lab.chosen && lab.chosen.node === node ? null : { node })}
+      style:--size="{layout.avatarSize}px"
+      aria-label="{trace.room.names[node]}, {statusOf(node)}"
+      aria-pressed={playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node}
+      onclick={() => (playback.chosen = playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node ? null : { node })}
     >
-      <Mark
+      <Avatar
         publicKey={String(node)}
-        size="{layout.node}px"
-        eyes={layout.node < 28 ? 'none' : moment.seats[node]!.isOut ? (heardBy === null ? 'crossed' : 'closed') : 'open'}
-        look={look(place)}
+        size="{layout.avatarSize}px"
+        eyes={layout.avatarSize < 28 ? 'none' : moment.nodeStates[node]!.isDown ? (observer === null ? 'crossed' : 'closed') : 'open'}
+        gaze={gazeFrom(place)}
       />
-      {#if !isMany}<span class={{ above: isAbove }}><b>{trace.room.names[node]}</b> {stateOf(node)}</span>{/if}
+      {#if !isCompact}<span class={{ above: isAbove }}><b>{trace.room.names[node]}</b> {statusOf(node)}</span>{/if}
     </button>
   {/each}
-  {#if said.quip !== null && !isMany && lab.chosen === null && !layout.isTall}
-    {@const place = layout.nodes[said.quip.node]!}
-    <span class={['quip', place.x > layout.centre.x && 'right']} style:left="{place.x}px" style:top="{place.y}px" aria-hidden="true">{said.quip.text}</span>
+  {#if narration.quip !== null && !isCompact && playback.chosen === null && !layout.isTall}
+    {@const place = layout.nodes[narration.quip.node]!}
+    <span class={['quip', place.x > layout.centre.x && 'right']} style:left="{place.x}px" style:top="{place.y}px" aria-hidden="true">{narration.quip.text}</span>
   {/if}
-  {#if stroke?.isCut && distance(stroke.from, stroke.to) >= STROKE}
+  {#if stroke?.isPartition && distance(stroke.from, stroke.to) >= MIN_DRAG_PX}
     <svg aria-hidden="true"><line x1={stroke.from.x} y1={stroke.from.y} x2={stroke.to.x} y2={stroke.to.y} /></svg>
   {/if}
 </div>

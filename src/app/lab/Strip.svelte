@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Act } from '../../bridge/lab'
+  import type { LabAction } from '../../bridge/lab'
   import type { Trace } from './trace'
 
   /**
@@ -8,56 +8,56 @@
    */
   let {
     trace,
-    told,
+    version,
     acts = [],
     at,
     label,
-    says,
-    timeOf,
-    ongo
+    valueText,
+    formatTime,
+    onseek
   }: {
     trace: Trace
     /** Changes whenever the trace grows, because the trace itself is not reactive. */
-    told: number
-    acts?: readonly Act[]
+    version: number
+    acts?: readonly LabAction[]
     at: number
     label: string
-    says: string
-    timeOf: (time: number) => string
-    ongo: (time: number) => void
+    valueText: string
+    formatTime: (time: number) => string
+    onseek: (time: number) => void
   } = $props()
 
   /** The track is kept low because it is a navigation aid rather than a chart. */
-  const HEIGHT = 30
+  const HEIGHT_PX = 30
   /** A block that took this many block intervals to finalise gets a full-height bar. */
-  const FULL_PACES = 2
+  const FULL_BAR_INTERVALS = 2
   /** The minimum bar height, which keeps fast blocks visible. */
-  const LEAST_BAR = 4
+  const MIN_BAR_PX = 4
   /** How far one arrow key press moves the slider. */
   const STEP_MS = 1000
 
-  const until = $derived((void told, Math.max(1, trace.until)))
+  const until = $derived((void version, Math.max(1, trace.until)))
   const x = (time: number) => `${(100 * Math.min(time, until)) / until}%`
   const bars = $derived.by(() => {
-    void told
+    void version
     const { intervalMs } = trace.room
-    return trace.stories.map(({ height, struckAt, final }) => {
+    return trace.timelines.map(({ height, proposedAt, final }) => {
       const finals = [...final.values()]
       const finalAt = finals.length === 0 ? null : Math.min(...finals.map(each => each.at))
-      const took = (finalAt ?? until) - struckAt
+      const took = (finalAt ?? until) - proposedAt
       const isForked = finals.some(({ block }) => block !== finals[0]!.block)
       // The square root keeps the differences between fast blocks visible.
-      const size = Math.max(LEAST_BAR, HEIGHT * Math.min(1, Math.sqrt(took / (FULL_PACES * intervalMs))))
-      return { height, struckAt, size, kind: isForked ? 'forked' : finalAt === null ? 'open' : took > intervalMs ? 'slow' : '' }
+      const size = Math.max(MIN_BAR_PX, HEIGHT_PX * Math.min(1, Math.sqrt(took / (FULL_BAR_INTERVALS * intervalMs))))
+      return { height, proposedAt, size, kind: isForked ? 'forked' : finalAt === null ? 'open' : took > intervalMs ? 'slow' : '' }
     })
   })
-  const gone = $derived(acts.flatMap(act => (act.do === 'off' ? [{ at: act.at, to: act.until ?? until }] : [])))
+  const outages = $derived(acts.flatMap(act => (act.do === 'off' ? [{ at: act.at, to: act.until ?? until }] : [])))
 </script>
 
 <div>
-  <div class="track" style:height="{HEIGHT}px">
-    {#each gone as { at, to }, i (i)}<span class="gone" style:left={x(at)} style:width={x(to - at)}></span>{/each}
-    {#each bars as { height, struckAt, size, kind } (height)}<span class={['bar', kind]} style:left={x(struckAt)} style:height="{size}px"></span>{/each}
+  <div class="track" style:height="{HEIGHT_PX}px">
+    {#each outages as { at, to }, i (i)}<span class="gone" style:left={x(at)} style:width={x(to - at)}></span>{/each}
+    {#each bars as { height, proposedAt, size, kind } (height)}<span class={['bar', kind]} style:left={x(proposedAt)} style:height="{size}px"></span>{/each}
     <i style:left={x(at)}></i>
     <input
       type="range"
@@ -66,12 +66,12 @@
       step={STEP_MS}
       value={at}
       aria-label={label}
-      aria-valuetext="{timeOf(at)}: {says}"
-      oninput={event => ongo(event.currentTarget.valueAsNumber)}
+      aria-valuetext="{formatTime(at)}: {valueText}"
+      oninput={event => onseek(event.currentTarget.valueAsNumber)}
     />
   </div>
   <p class="muted small" aria-hidden="true">
-    {#each [0, until / 2, until] as time (time)}<span>{timeOf(time)}</span>{/each}
+    {#each [0, until / 2, until] as time (time)}<span>{formatTime(time)}</span>{/each}
   </p>
 </div>
 

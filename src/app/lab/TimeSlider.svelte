@@ -1,8 +1,8 @@
 <script lang="ts">
   import { labText } from '../i18n/lab'
-  import Mark from '../components/Mark.svelte'
+  import Avatar from '../components/Mark.svelte'
   import { useApp } from '../context'
-  import type { Reel } from './reel.svelte'
+  import type { Playback } from './reel.svelte'
   import { FINAL_VOTE } from './moment'
   import { isSampled } from './painter'
   import { readPalette, watchPalette, type Palette } from './palette'
@@ -11,73 +11,73 @@
    * A miniature space-time diagram of the blocks and messages around the current time. A native
    * range input covers it and handles touch and keyboard input.
    */
-  let { lab, says, isBlind = false }: { lab: Reel; says: string; isBlind?: boolean } = $props()
+  let { playback, valueText, hidesFuture = false }: { playback: Playback; valueText: string; hidesFuture?: boolean } = $props()
 
   const { session } = useApp()
 
   /** The window shows as many blocks as have space for their labels, within these limits. */
-  const MOST_SHOWN = 6
-  const LEAST_SHOWN = 3
+  const MAX_BLOCKS_SHOWN = 6
+  const MIN_BLOCKS_SHOWN = 3
   const BLOCK_PX = 90
   /** The minimum fractions of the window that stay visible before and after the current time. */
-  const BEFORE = 0.12
-  const AFTER = 0.3
-  const TOP = 6
+  const MARGIN_BEFORE = 0.12
+  const MARGIN_AFTER = 0.3
+  const PADDING_PX = 6
   /**
    * Above this count, only a sample of the messages is drawn, because the lines would merge into a
    * grey band.
    */
-  const MOST_HAIRS = 2500
+  const MAX_MESSAGE_LINES = 2500
 
-  const trace = $derived(lab.trace!)
+  const trace = $derived(playback.trace!)
   let width = $state(0)
   let palette = $state.raw<Palette | null>(null)
   /**
    * The start of the window as a position on the trace's time scale. The window scrolls only when
    * the current time nears one of its edges.
    */
-  let begin = $state(0)
-  const scale = $derived((void lab.told, trace.scale))
+  let windowStart = $state(0)
+  const scale = $derived((void playback.version, trace.scale))
   const length = $derived.by(() => {
-    void lab.told
-    const strikes = trace.stories.map(({ struckAt }) => struckAt)
-    const block = strikes.length > 1 ? (scale.place(strikes.at(-1)!) - scale.place(strikes[0]!)) / (strikes.length - 1) : scale.length
-    return Math.max(LEAST_SHOWN, Math.min(MOST_SHOWN, Math.floor(width / BLOCK_PX))) * block
+    void playback.version
+    const proposalTimes = trace.timelines.map(({ proposedAt }) => proposedAt)
+    const block = proposalTimes.length > 1 ? (scale.position(proposalTimes.at(-1)!) - scale.position(proposalTimes[0]!)) / (proposalTimes.length - 1) : scale.length
+    return Math.max(MIN_BLOCKS_SHOWN, Math.min(MAX_BLOCKS_SHOWN, Math.floor(width / BLOCK_PX))) * block
   })
-  const place = $derived(scale.place(lab.at))
-  const x = (time: number, from = begin) => ((scale.place(time) - from) / length) * width
+  const position = $derived(scale.position(playback.at))
+  const x = (time: number, from = windowStart) => ((scale.position(time) - from) / length) * width
   /**
    * The position at which the canvas starts. The canvas is two windows wide, so it can be shifted
    * without repainting while the window stays inside it.
    */
-  const origin = $derived(Math.floor(begin / length) * length || 0)
+  const origin = $derived(Math.floor(windowStart / length) * length || 0)
 
   $effect(() => {
-    const least = place - (1 - AFTER) * length
-    const most = place - BEFORE * length
-    if (begin < least || begin > most) begin = Math.max(0, Math.min(Math.max(begin, least), most))
+    const minStart = position - (1 - MARGIN_AFTER) * length
+    const maxStart = position - MARGIN_BEFORE * length
+    if (windowStart < minStart || windowStart > maxStart) windowStart = Math.max(0, Math.min(Math.max(windowStart, minStart), maxStart))
   })
 
   const shown = $derived.by(() => {
-    void lab.told
-    const [from, to] = [scale.time(begin), scale.time(begin + length)]
-    return trace.stories
-      .filter(({ struckAt }) => struckAt >= from - 1500 && struckAt <= to)
-      .map(story => {
-        const won = story.final.values().next().value ?? null
-        const finalAt = story.final.size === 0 ? null : Math.min(...[...story.final.values()].map(({ at }) => at))
-        return { height: story.height, struckAt: story.struckAt, finalAt, maker: won === null ? null : trace.blocks[won.block]!.maker }
+    void playback.version
+    const [from, to] = [scale.time(windowStart), scale.time(windowStart + length)]
+    return trace.timelines
+      .filter(({ proposedAt }) => proposedAt >= from - 1500 && proposedAt <= to)
+      .map(timeline => {
+        const won = timeline.final.values().next().value ?? null
+        const finalAt = timeline.final.size === 0 ? null : Math.min(...[...timeline.final.values()].map(({ at }) => at))
+        return { height: timeline.height, proposedAt: timeline.proposedAt, finalAt, proposer: won === null ? null : trace.blocks[won.block]!.maker }
       })
   })
 
-  function theme(canvas: HTMLCanvasElement) {
+  function trackTheme(canvas: HTMLCanvasElement) {
     const read = () => (palette = readPalette(canvas.parentElement!))
     read()
     return watchPalette(read)
   }
   function draw(canvas: HTMLCanvasElement) {
     $effect(() => {
-      void lab.told
+      void playback.version
       if (palette === null || width === 0) return
       const height = canvas.clientHeight
       const ratio = devicePixelRatio || 1
@@ -85,7 +85,7 @@
       const context = canvas.getContext('2d')
       if (context === null) return
       context.setTransform(ratio, 0, 0, ratio, 0, 0)
-      const lane = (node: number) => TOP + (node * (height - 2 * TOP)) / Math.max(1, trace.nodes - 1)
+      const lane = (node: number) => PADDING_PX + (node * (height - 2 * PADDING_PX)) / Math.max(1, trace.nodes - 1)
       const stroke = (fromX: number, fromY: number, toX: number, toY: number) => {
         context.beginPath()
         context.moveTo(fromX, fromY)
@@ -95,11 +95,11 @@
       context.strokeStyle = palette.line
       for (let node = 0; node < trace.nodes; node++) stroke(0, lane(node), 2 * width, lane(node))
       const { messages: m } = trace
-      const [first, last] = [trace.sentBy(scale.time(origin) - trace.longestWay), trace.sentBy(scale.time(origin + 2 * length))]
+      const [first, last] = [trace.sentBy(scale.time(origin) - trace.maxLatencyMs), trace.sentBy(scale.time(origin + 2 * length))]
       context.lineWidth = 0.8
       context.globalAlpha = 0.55
       for (let i = first; i < last; i++) {
-        if (m.kind[i]! > FINAL_VOTE || !isSampled(i, MOST_HAIRS / (last - first))) continue
+        if (m.kind[i]! > FINAL_VOTE || !isSampled(i, MAX_MESSAGE_LINES / (last - first))) continue
         const isLost = m.fate[i] !== 0
         context.strokeStyle = isLost ? palette.bad : palette.edge
         const share = isLost ? 0.5 : 1
@@ -109,14 +109,14 @@
       context.globalAlpha = 1
       for (const { blocks } of trace.heights.values())
         for (const block of blocks) {
-          const { maker, madeAt } = trace.blocks[block]!
+          const { maker: proposer, madeAt } = trace.blocks[block]!
           const at = x(madeAt, origin)
           if (at < -4 || at > 2 * width + 4) continue
-          context.fillStyle = session.view.markOf(String(maker)).fill
+          context.fillStyle = session.view.avatarOf(String(proposer)).fill
           context.strokeStyle = palette.isDark ? palette.card : palette.ink
           context.lineWidth = 1
-          context.fillRect(at - 2.5, lane(maker) - 2.5, 5, 5)
-          context.strokeRect(at - 2.5, lane(maker) - 2.5, 5, 5)
+          context.fillRect(at - 2.5, lane(proposer) - 2.5, 5, 5)
+          context.strokeRect(at - 2.5, lane(proposer) - 2.5, 5, 5)
         }
     })
   }
@@ -124,33 +124,33 @@
 
 <div class="time" bind:clientWidth={width}>
   <div class="chain" aria-hidden="true">
-    {#each shown as { height, struckAt, finalAt, maker } (height)}
+    {#each shown as { height, proposedAt, finalAt, proposer } (height)}
       <span
-        class={{ final: finalAt !== null && finalAt <= lab.at, later: finalAt === null || finalAt > lab.at }}
-        style:left="{x(struckAt)}px"
-        style:min-width="{Math.max(0, x(finalAt ?? struckAt) - x(struckAt))}px"
+        class={{ final: finalAt !== null && finalAt <= playback.at, later: finalAt === null || finalAt > playback.at }}
+        style:left="{x(proposedAt)}px"
+        style:min-width="{Math.max(0, x(finalAt ?? proposedAt) - x(proposedAt))}px"
       >
-        {#if maker !== null}<Mark publicKey={String(maker)} size="18px" />{/if}#{height}
+        {#if proposer !== null}<Avatar publicKey={String(proposer)} size="18px" />{/if}#{height}
       </span>
     {/each}
   </div>
   <div class="hairs">
-    <canvas aria-hidden="true" style:translate="{Math.round(((origin - begin) / length) * width)}px" {@attach theme} {@attach draw}></canvas>
+    <canvas aria-hidden="true" style:translate="{Math.round(((origin - windowStart) / length) * width)}px" {@attach trackTheme} {@attach draw}></canvas>
   </div>
-  <i style:left="{x(lab.at)}px"></i>
-  {#if isBlind}<div class="veil" style:left="{x(lab.at) + 2}px"></div>{/if}
+  <i style:left="{x(playback.at)}px"></i>
+  {#if hidesFuture}<div class="veil" style:left="{x(playback.at) + 2}px"></div>{/if}
   <input
     type="range"
-    disabled={isBlind}
+    disabled={hidesFuture}
     min="0"
     max="1000"
     step="any"
-    value={((place - begin) / length) * 1000}
+    value={((position - windowStart) / length) * 1000}
     aria-label={labText.slider}
-    aria-valuetext="{labText.time(lab.at)}: {says}"
+    aria-valuetext="{labText.time(playback.at)}: {valueText}"
     oninput={event => {
-      lab.isPlaying = false
-      lab.goTo(scale.time(begin + (Number(event.currentTarget.value) / 1000) * length))
+      playback.isPlaying = false
+      playback.goTo(scale.time(windowStart + (Number(event.currentTarget.value) / 1000) * length))
     }}
   />
 </div>

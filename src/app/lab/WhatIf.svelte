@@ -4,30 +4,30 @@
   import type { Lab } from './labState.svelte'
 
   /** Summarises the effect of the user's last change by comparing the runs before and after it. */
-  let { lab, onboth }: { lab: Lab; onboth: () => void } = $props()
+  let { lab, oncompare }: { lab: Lab; oncompare: () => void } = $props()
 
   const { whatIf: text } = labText
-  const found = $derived.by(() => {
-    void lab.told
-    return lab.before === null || lab.trace === null ? null : differenceOf(lab.before.trace, lab.trace)
+  const difference = $derived.by(() => {
+    void lab.version
+    return lab.previous === null || lab.trace === null ? null : differenceOf(lab.previous.trace, lab.trace)
   })
-  const name = (maker: number) => lab.trace!.room.names[maker]!
+  const name = (proposer: number) => lab.trace!.room.names[proposer]!
   const lines = $derived.by(() => {
-    if (found === null) return [text.nothing]
-    const { height, before, now } = found
+    if (difference === null) return [text.nothing]
+    const { height, before, now } = difference
     if (height === null) return []
-    const sooner = now.finalAt === null ? text.never(height) : before.finalAt === null ? text.nowFinal(height) : null
-    const byTime = sooner ?? (now.finalAt === before.finalAt ? text.sameTime(height) : text.later(height, now.finalAt! - before.finalAt!))
-    const winner = before.maker === null || now.maker === null ? [] : [text.winner(name(before.maker), name(now.maker))]
+    const finalityChange = now.finalAt === null ? text.never(height) : before.finalAt === null ? text.nowFinal(height) : null
+    const byTime = finalityChange ?? (now.finalAt === before.finalAt ? text.sameTime(height) : text.later(height, now.finalAt! - before.finalAt!))
+    const winner = before.proposer === null || now.proposer === null ? [] : [text.winner(name(before.proposer), name(now.proposer))]
     return [byTime, text.messages(before.messages, now.messages), ...winner]
   })
 </script>
 
 <section aria-label={text.heading}>
   <p role="status"><b>{lines[0] ?? ''}</b> {lines.slice(1).join(' ')}</p>
-  {#if found !== null}
-    <button class="button" type="button" onclick={() => lab.goTo(found.firstAt)} title={text.firstAt(found.firstAt)}>{text.go}</button>
-    <button class="button" type="button" onclick={onboth}>{text.both}</button>
+  {#if difference !== null}
+    <button class="button" type="button" onclick={() => lab.goTo(difference.firstAt)} title={text.firstAt(difference.firstAt)}>{text.go}</button>
+    <button class="button" type="button" onclick={oncompare}>{text.both}</button>
   {/if}
 </section>
 

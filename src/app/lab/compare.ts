@@ -1,9 +1,9 @@
 /**
  * Compares two runs with the same seed to find where they diverge and how their outcomes differ.
  */
-import type { HeightStory, Trace } from './trace'
+import type { HeightTimeline, Trace } from './trace'
 
-export interface Difference {
+export interface RunDifference {
   /** The time of the first message that differs between the runs, in ms since the start. */
   firstAt: number
   /**
@@ -11,15 +11,15 @@ export interface Difference {
    * Null if all heights match.
    */
   height: number | null
-  before: Outcome
-  now: Outcome
+  before: HeightOutcome
+  now: HeightOutcome
 }
 
-export interface Outcome {
+export interface HeightOutcome {
   /** When the first node finalised the block, or null if no node has done so within the trace. */
   finalAt: number | null
   /** The node that proposed the final block. */
-  maker: number | null
+  proposer: number | null
   messages: number
 }
 
@@ -27,37 +27,37 @@ export interface Outcome {
  * Returns the time at which a block was due at this height. This is earlier than the first proposal
  * if the first-ranked proposer stayed silent.
  */
-export function dueAt({ heights, room }: Trace, { height, struckAt }: HeightStory): number {
+export function dueAt({ heights, room }: Trace, { height, proposedAt }: HeightTimeline): number {
   const before = heights.get(height - 1)
-  return before === undefined ? struckAt : Math.min(struckAt, before.struckAt + room.intervalMs)
+  return before === undefined ? proposedAt : Math.min(proposedAt, before.proposedAt + room.intervalMs)
 }
 
-const NOTHING: Outcome = { finalAt: null, maker: null, messages: 0 }
+const NO_OUTCOME: HeightOutcome = { finalAt: null, proposer: null, messages: 0 }
 
-export function outcomeOf(trace: Trace, story: HeightStory | undefined): Outcome {
-  if (story === undefined) return NOTHING
-  const reached = [...story.final.values()].sort((a, b) => a.at - b.at)[0]
+export function outcomeOf(trace: Trace, timeline: HeightTimeline | undefined): HeightOutcome {
+  if (timeline === undefined) return NO_OUTCOME
+  const reached = [...timeline.final.values()].sort((a, b) => a.at - b.at)[0]
   const { height, kind } = trace.messages
   let messages = 0
-  for (let i = story.firstMessage; i < trace.length && height[i]! <= story.height + 2; i++) if (height[i] === story.height && kind[i]! <= 2) messages++
-  return { finalAt: reached?.at ?? null, maker: reached === undefined ? null : trace.blocks[reached.block]!.maker, messages }
+  for (let i = timeline.firstMessage; i < trace.length && height[i]! <= timeline.height + 2; i++) if (height[i] === timeline.height && kind[i]! <= 2) messages++
+  return { finalAt: reached?.at ?? null, proposer: reached === undefined ? null : trace.blocks[reached.block]!.maker, messages }
 }
 
 /** Returns null if the runs are identical over the period that both traces cover. */
-export function differenceOf(before: Trace, now: Trace): Difference | null {
-  const firstAt = partAt(before, now)
+export function differenceOf(before: Trace, now: Trace): RunDifference | null {
+  const firstAt = divergenceTime(before, now)
   if (firstAt === null) return null
   const until = Math.min(before.until, now.until)
   for (const height of [...new Set([...before.heights.keys(), ...now.heights.keys()])].sort((a, b) => a - b)) {
     const [was, is] = [outcomeOf(before, before.heights.get(height)), outcomeOf(now, now.heights.get(height))]
-    const known = ({ finalAt }: Outcome): boolean => finalAt !== null && finalAt <= until
+    const known = ({ finalAt }: HeightOutcome): boolean => finalAt !== null && finalAt <= until
     if (!known(was) && !known(is)) continue
-    if (was.finalAt !== is.finalAt || was.maker !== is.maker) return { firstAt, height, before: was, now: is }
+    if (was.finalAt !== is.finalAt || was.proposer !== is.proposer) return { firstAt, height, before: was, now: is }
   }
-  return { firstAt, height: null, before: NOTHING, now: NOTHING }
+  return { firstAt, height: null, before: NO_OUTCOME, now: NO_OUTCOME }
 }
 
-function partAt(before: Trace, now: Trace): number | null {
+function divergenceTime(before: Trace, now: Trace): number | null {
   const [a, b] = [before.messages, now.messages]
   const length = Math.min(before.length, now.length)
   for (let i = 0; i < length; i++) {

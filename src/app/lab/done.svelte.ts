@@ -2,10 +2,10 @@
  * Persists the levels or lessons that the user has completed in this browser. Each name has a
  * score, which is the number of moves for a level and 1 for a lesson.
  */
-import { browserStorage, recallFields, rememberFields } from '../state/remembered'
+import { browserStorage, loadFields, saveFields } from '../state/remembered'
 
-export class Done {
-  #done = $state.raw<ReadonlyMap<string, number>>(new Map())
+export class Progress {
+  #scores = $state.raw<ReadonlyMap<string, number>>(new Map())
   readonly #storage = browserStorage()
 
   /**
@@ -16,22 +16,22 @@ export class Done {
     readonly key: string,
     names: readonly string[]
   ) {
-    const stored = recallFields(this.#storage, key)
-    this.#done = new Map(names.flatMap(name => (Number.isInteger(stored[name]) ? [[name, stored[name] as number]] : [])))
+    const stored = loadFields(this.#storage, key)
+    this.#scores = new Map(names.flatMap(name => (Number.isInteger(stored[name]) ? [[name, stored[name] as number]] : [])))
   }
 
   get size(): number {
-    return this.#done.size
+    return this.#scores.size
   }
 
   has(name: string): boolean {
-    return this.#done.has(name)
+    return this.#scores.has(name)
   }
 
   /** Records a completion, keeping the lowest score for each name. */
-  add(name: string, number = 1): void {
-    if (number >= (this.#done.get(name) ?? Infinity)) return
-    this.#done = new Map(this.#done).set(name, number)
-    rememberFields(this.#storage, this.key, { [name]: number })
+  add(name: string, score = 1): void {
+    if (score >= (this.#scores.get(name) ?? Infinity)) return
+    this.#scores = new Map(this.#scores).set(name, score)
+    saveFields(this.#storage, this.key, { [name]: score })
   }
 }

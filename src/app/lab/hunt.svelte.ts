@@ -6,45 +6,45 @@ import type { SimApi } from '../../bridge/api'
 import type { Connection } from '../../bridge/client'
 import { messageOf } from '../../bridge/failure'
 import type { LabScript } from '../../bridge/lab'
-import { byChance, Search } from './search'
-import type { Draw, Found } from './search'
+import { secureRandomInt, FaultSearch } from './search'
+import type { RandomInt, SearchResult } from './search'
 
-export class Hunt {
+export class BackgroundSearch {
   /** The number of runs tried since the search started. */
   tried = $state(0)
-  isOn = $state(false)
-  found = $state.raw<Found | null>(null)
+  isRunning = $state(false)
+  found = $state.raw<SearchResult | null>(null)
   failure = $state<string | null>(null)
-  #search: Search | null = null
+  #search: FaultSearch | null = null
 
   constructor(
     readonly openSim: () => Connection<SimApi>,
-    readonly draw: Draw = byChance
+    readonly randomInt: RandomInt = secureRandomInt
   ) {}
 
-  async begin(script: LabScript, cheats: number): Promise<void> {
+  async start(script: LabScript, byzantineCount: number): Promise<void> {
     const connection = this.openSim()
     // Search at the default block interval, because a longer one shows the same failures and only
     // takes more time.
-    const { pace: _, ...quick } = script
-    const search = new Search(connection.api, quick, cheats, this.draw)
+    const { pace: _, ...atDefaultPace } = script
+    const search = new FaultSearch(connection.api, atDefaultPace, byzantineCount, this.randomInt)
     this.#search = search
     this.tried = 0
-    this.isOn = true
+    this.isRunning = true
     this.found = this.failure = null
     // A crashed worker never replies, so race the search against the worker's failure.
-    const failed = new Promise<never>((_, refuse) => connection.onFailure(message => refuse(new Error(message))))
+    const failed = new Promise<never>((_, reject) => connection.onFailure(message => reject(new Error(message))))
     try {
       this.found = await Promise.race([search.run(tried => (this.tried = tried)), failed])
     } catch (error) {
       this.failure = messageOf(error)
     }
-    search.isOn = false
+    search.isRunning = false
     connection.close()
-    this.isOn = false
+    this.isRunning = false
   }
 
   stop(): void {
-    if (this.#search !== null) this.#search.isOn = false
+    if (this.#search !== null) this.#search.isRunning = false
   }
 }

@@ -20,19 +20,19 @@ export interface Layout {
   centre: Point
   radius: number
   /** The size of a node's avatar, in pixels. */
-  node: number
+  avatarSize: number
   nodes: readonly Point[]
   /** Pixels per millisecond while messages are in flight. */
-  pace: number
+  pixelsPerMs: number
 }
 
 /** With at least this many nodes, avatars are drawn small and without names. */
-export const MANY = 13
+export const COMPACT_NODE_COUNT = 13
 /** The space around the ring for names and votes, followed by the limits of the avatar size. */
-const RIM = 54
-const RIM_MANY = 30
-const SIZE = 48
-const LEAST_SIZE = 15
+const MARGIN_PX = 54
+const COMPACT_MARGIN_PX = 30
+const MAX_AVATAR_PX = 48
+const MIN_AVATAR_PX = 15
 /**
  * The busy time that fits on each side of the ring. It covers one block, from its proposal to the
  * last vote.
@@ -41,18 +41,18 @@ const SHOWN_MS = 460
 
 export function layoutOf(width: number, height: number, count: number): Layout {
   const isTall = width < height * 1.15
-  const rim = count < MANY ? RIM : RIM_MANY
+  const margin = count < COMPACT_NODE_COUNT ? MARGIN_PX : COMPACT_MARGIN_PX
   const across = isTall ? width : height
   const along = isTall ? height : width
-  const radius = Math.max(40, Math.min(across / 2 - rim, along * 0.34 - rim))
-  const half = radius + rim
+  const radius = Math.max(40, Math.min(across / 2 - margin, along * 0.34 - margin))
+  const half = radius + margin
   const centre = { x: width / 2, y: height / 2 }
   // With an even number of nodes, rotate the ring by a quarter step so that no two nodes share a
   // lane.
   const step = (2 * Math.PI) / count
-  const turn = Math.PI + (count % 2 === 0 ? step / 4 : 0)
+  const startAngle = Math.PI + (count % 2 === 0 ? step / 4 : 0)
   const nodes = Array.from({ length: count }, (_, i) => {
-    const [a, b] = [Math.cos(turn + i * step) * radius, Math.sin(turn + i * step) * radius]
+    const [a, b] = [Math.cos(startAngle + i * step) * radius, Math.sin(startAngle + i * step) * radius]
     return isTall ? { x: centre.x + b, y: centre.y + a } : { x: centre.x + a, y: centre.y + b }
   })
   const gap = 2 * radius * Math.sin(Math.PI / count)
@@ -65,9 +65,9 @@ export function layoutOf(width: number, height: number, count: number): Layout {
     to: middle + half,
     centre,
     radius,
-    node: Math.max(LEAST_SIZE, Math.min(SIZE, gap * 0.62)),
+    avatarSize: Math.max(MIN_AVATAR_PX, Math.min(MAX_AVATAR_PX, gap * 0.62)),
     nodes,
-    pace: Math.max(60, middle - half) / SHOWN_MS
+    pixelsPerMs: Math.max(60, middle - half) / SHOWN_MS
   }
 }
 

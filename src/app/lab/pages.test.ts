@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { AS_WRITTEN } from '../../sim/asWritten/index'
+import { FLAWED_RULES } from '../../sim/asWritten/index'
 import { labText } from '../i18n/lab'
-import { pageOf } from './pages'
+import { parseLabPath } from './pages'
 
 describe('lab routes', () => {
   it.each([
@@ -22,9 +22,9 @@ describe('lab routes', () => {
     ['lesson', { show: 'run' }],
     ['levels/3', { show: 'run' }],
     ['level/7/x', { show: 'run' }]
-  ])('parses the path “%s”', (path, page) => expect(pageOf(path)).toEqual(page))
+  ])('parses the path “%s”', (path, page) => expect(parseLabPath(path)).toEqual(page))
 
   it('has a named route for every flawed rule in the simulator', () => {
-    expect(Object.keys(labText.written.names).toSorted()).toEqual(AS_WRITTEN.map(({ id }) => id).toSorted())
+    expect(Object.keys(labText.written.names).toSorted()).toEqual(FLAWED_RULES.map(({ id }) => id).toSorted())
   })
 })

@@ -17,13 +17,13 @@ const COUNT: Record<string, number> = { level: LEVELS.length, lesson: LESSONS.le
  * @param path for example `level/7`, `rule/leader-only`, or `rule/leader-only/19` for a specific
  *   seed. An unknown path shows the default run.
  */
-export function pageOf(path: string): LabPage {
+export function parseLabPath(path: string): LabPage {
   const list = LISTS.find(name => name === path)
   if (list !== undefined) return { show: list }
   const [show = '', id = '', ...more] = path.split('/')
   if (show === 'rule' && Object.hasOwn(labText.written.names, id)) {
-    const [seed, ...rest] = more
-    if (rest.length === 0 && (seed === undefined || /^\d{1,9}$/.test(seed))) return { show, id, seed: seed === undefined ? null : Number(seed) }
+    const [seed, ...extra] = more
+    if (extra.length === 0 && (seed === undefined || /^\d{1,9}$/.test(seed))) return { show, id, seed: seed === undefined ? null : Number(seed) }
   }
   const number = /^\d{1,2}$/.test(id) && more.length === 0 ? Number(id) : 0
   return (show === 'level' || show === 'lesson') && number >= 1 && number <= COUNT[show]! ? { show, number } : { show: 'run' }

@@ -4,84 +4,84 @@
  */
 import { FATES } from '../../bridge/lab'
 import type { LabScript } from '../../bridge/lab'
-import type { Mark } from '../marks/marks'
-import { laneOf, MANY, pointOf } from './layout'
+import type { Avatar } from '../marks/marks'
+import { laneOf, COMPACT_NODE_COUNT, pointOf } from './layout'
 import type { Layout, Point } from './layout'
-import { BLOCK, FINAL_VOTE, outBy } from './moment'
+import { BLOCK, FINAL_VOTE, outageAt } from './moment'
 import type { Moment } from './moment'
 import type { Palette } from './palette'
 import type { Trace } from './trace'
 
-export interface Picture {
+export interface Scene {
   trace: Trace
   script: LabScript
   moment: Moment
   layout: Layout
   palette: Palette
-  marks: readonly Mark[]
+  avatars: readonly Avatar[]
   /** The index of the selected message. */
   chosen: number | null
   /** Whether events after the current time are hidden. */
-  isBlind: boolean
+  hidesFuture: boolean
   /** The node whose knowledge is shown, or null to show the whole network. */
-  heardBy: number | null
+  observer: number | null
 }
 
 /** The fraction of its path that a lost message is shown to travel. */
-const LOST_AT = 0.5
+const LOST_FRACTION = 0.5
 /** The length of the tail behind a message in flight, as a fraction of its path. */
-const TAIL = 0.2
+const TAIL_FRACTION = 0.2
 /**
  * With more visible messages than this, the lanes omit the beads at the line ends, which would
  * merge into a grey band.
  */
-const MOST_BEADS = 700
+const MAX_BEADS = 700
 /**
  * Above these counts, only a sample of the messages is drawn in the lanes and in the ring. A sample
  * gives the same impression and fits into one frame.
  */
-const MOST_WAYS = 650
-const MOST_FLYING = 200
+const MAX_LANE_MESSAGES = 650
+const MAX_RING_MESSAGES = 200
 const CHANGED = FATES.indexOf('changed')
-const RAIL = 6
+const RAIL_WIDTH_PX = 6
 const FULL_TURN = 2 * Math.PI
 
-const between = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share })
+const interpolate = (a: Point, b: Point, fraction: number): Point => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction })
 
 /**
  * Whether a message belongs to a sample of the given fraction. The choice is stable between frames
  * and favours no sender or receiver.
  */
-export const isSampled = (index: number, share: number): boolean => (Math.imul(index, 0x9e37_79b1) >>> 0) / 2 ** 32 < share
+export const isSampled = (index: number, fraction: number): boolean => (Math.imul(index, 0x9e37_79b1) >>> 0) / 2 ** 32 < fraction
 
 /**
  * Returns the fraction of its path that a message has travelled, and whether it is stuck there
  * because it was lost or corrupted.
  */
-function wayOf({ messages: m }: Trace, index: number, time: number): { share: number; isStuck: boolean } {
+function progressOf({ messages: m }: Trace, index: number, time: number): { fraction: number; isStuck: boolean } {
   const [sentAt, arriveAt, fate] = [m.sentAt[index]!, m.arriveAt[index]!, m.fate[index]!]
-  const share = Math.max(0, Math.min(1, (time - sentAt) / Math.max(1, arriveAt - sentAt)))
-  const end = fate === 0 ? 1 : fate === CHANGED ? 1 : LOST_AT
-  return { share: Math.min(share, end), isStuck: fate !== 0 && share >= end }
+  const fraction = Math.max(0, Math.min(1, (time - sentAt) / Math.max(1, arriveAt - sentAt)))
+  const end = fate === 0 ? 1 : fate === CHANGED ? 1 : LOST_FRACTION
+  return { fraction: Math.min(fraction, end), isStuck: fate !== 0 && fraction >= end }
 }
 
 /** Returns the position of an in-flight message inside the ring. */
-export function placeOf({ trace, layout, moment }: Pick<Picture, 'trace' | 'layout' | 'moment'>, index: number): Point {
+export function messagePosition({ trace, layout, moment }: Pick<Scene, 'trace' | 'layout' | 'moment'>, index: number): Point {
   const { from, to } = trace.messages
-  return between(layout.nodes[from[index]!]!, layout.nodes[to[index]!]!, wayOf(trace, index, moment.at).share)
+  return interpolate(layout.nodes[from[index]!]!, layout.nodes[to[index]!]!, progressOf(trace, index, moment.at).fraction)
 }
 
-export function paint(context: CanvasRenderingContext2D, picture: Picture): void {
-  const { width, height } = picture.layout
+export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
+  const { width, height } = scene.layout
   context.clearRect(0, 0, width, height)
   context.lineCap = 'round'
   context.lineJoin = 'round'
-  paintLanes(context, picture)
-  paintSlice(context, picture)
-  const { flying } = picture.moment
-  for (const index of flying) if (isSampled(index, MOST_FLYING / flying.length) || index === picture.chosen) paintFlying(context, picture, index)
-  picture.layout.nodes.forEach((_, node) => paintHalo(context, picture, node))
-  if (picture.moment.split !== null) paintTear(context, picture, picture.moment.split)
+  paintLanes(context, scene)
+  paintSlice(context, scene)
+  const { inFlight } = scene.moment
+  for (const index of inFlight) if (isSampled(index, MAX_RING_MESSAGES / inFlight.length) || index === scene.chosen) paintRingMessage(context, scene, index)
+  scene.layout.nodes.forEach((_, node) => paintHalo(context, scene, node))
+  if (scene.moment.partition !== null) paintPartition(context, scene, scene.moment.partition)
 }
 
 function line(context: CanvasRenderingContext2D, a: Point, b: Point, colour: string, width: number): void {
@@ -126,34 +126,34 @@ function bead(context: CanvasRenderingContext2D, { x, y }: Point, kind: number, 
 // ------------------------------------------------------------------------------------------- lanes
 
 /** Returns a function that maps a time to its coordinate along the lanes, skipping the slice. */
-function alongOf({ trace, layout, moment }: Picture): (time: number) => number {
-  const now = trace.scale.place(moment.at)
+function timeAxisOf({ trace, layout, moment }: Scene): (time: number) => number {
+  const now = trace.scale.position(moment.at)
   return time => {
-    const away = (trace.scale.place(time) - now) * layout.pace
+    const away = (trace.scale.position(time) - now) * layout.pixelsPerMs
     return away < 0 ? layout.from + away : layout.to + away
   }
 }
 
-function paintLanes(context: CanvasRenderingContext2D, picture: Picture): void {
-  const { trace, layout, moment, palette } = picture
-  const along = alongOf(picture)
-  const now = trace.scale.place(moment.at)
+function paintLanes(context: CanvasRenderingContext2D, scene: Scene): void {
+  const { trace, layout, moment, palette } = scene
+  const along = timeAxisOf(scene)
+  const now = trace.scale.position(moment.at)
   const end = layout.isTall ? layout.height : layout.width
-  const first = trace.scale.time(Math.max(0, now - layout.from / layout.pace))
-  const last = picture.isBlind ? moment.at : Math.min(trace.until, trace.scale.time(now + (end - layout.to) / layout.pace))
-  paintRails(context, picture, along, first, last)
+  const first = trace.scale.time(Math.max(0, now - layout.from / layout.pixelsPerMs))
+  const last = scene.hidesFuture ? moment.at : Math.min(trace.until, trace.scale.time(now + (end - layout.to) / layout.pixelsPerMs))
+  paintRails(context, scene, along, first, last)
   const { messages: m } = trace
-  const [begin, stop] = [trace.sentBy(first - trace.longestWay - 1), trace.sentBy(last)]
-  const hasBeads = stop - begin <= MOST_BEADS
-  const share = MOST_WAYS / (stop - begin)
+  const [begin, stop] = [trace.sentBy(first - trace.maxLatencyMs - 1), trace.sentBy(last)]
+  const hasBeads = stop - begin <= MAX_BEADS
+  const fraction = MAX_LANE_MESSAGES / (stop - begin)
   for (let i = begin; i < stop; i++)
-    if (m.kind[i]! <= FINAL_VOTE && (isSampled(i, share) || i === picture.chosen)) paintWay(context, picture, along, i, hasBeads)
-  for (const { struckAt, proved, final } of trace.heights.values()) {
-    if (struckAt > last || struckAt < first - 10_000) continue
-    for (const [node, { at }] of proved) if (at >= first && at <= last) paintBar(context, picture, along(at), node, at <= moment.at)
+    if (m.kind[i]! <= FINAL_VOTE && (isSampled(i, fraction) || i === scene.chosen)) paintLaneMessage(context, scene, along, i, hasBeads)
+  for (const { proposedAt, notarised, final } of trace.heights.values()) {
+    if (proposedAt > last || proposedAt < first - 10_000) continue
+    for (const [node, { at }] of notarised) if (at >= first && at <= last) paintQuorumBar(context, scene, along(at), node, at <= moment.at)
     for (const [node, { at }] of final)
       if (at >= first && at <= last)
-        paintTick(context, pointOf(layout, along(at), laneOf(layout, node)), palette, at <= moment.at, picture.marks.length >= MANY)
+        paintFinalTick(context, pointOf(layout, along(at), laneOf(layout, node)), palette, at <= moment.at, scene.avatars.length >= COMPACT_NODE_COUNT)
   }
   context.globalAlpha = 1
 }
@@ -162,25 +162,25 @@ function paintLanes(context: CanvasRenderingContext2D, picture: Picture): void {
  * Draws each node's lane: in the node's colour for the past, in a neutral colour for the future,
  * and dotted while the node is down.
  */
-function paintRails(context: CanvasRenderingContext2D, picture: Picture, along: (time: number) => number, first: number, last: number): void {
-  const { layout, moment, palette, marks, script } = picture
-  const isMany = marks.length >= MANY
-  marks.forEach(({ fill }, node) => {
+function paintRails(context: CanvasRenderingContext2D, scene: Scene, along: (time: number) => number, first: number, last: number): void {
+  const { layout, moment, palette, avatars, script } = scene
+  const isCompact = avatars.length >= COMPACT_NODE_COUNT
+  avatars.forEach(({ fill }, node) => {
     const lane = laneOf(layout, node)
     const rail = (from: number, to: number, isPast: boolean): void => {
       if (to <= from) return
       const [a, b] = [pointOf(layout, along(from), lane), pointOf(layout, isPast && to === moment.at ? layout.from : along(to), lane)]
-      if (outBy(script, node, (from + to) / 2) !== null) {
+      if (outageAt(script, node, (from + to) / 2) !== null) {
         context.setLineDash([0, 7])
         line(context, a, b, palette.edge, 2.5)
         context.setLineDash([])
       } else if (isPast) {
-        if (!palette.isDark) line(context, a, b, palette.ink, isMany ? 3 : RAIL + 2.4)
-        line(context, a, b, fill, isMany ? 2 : RAIL)
-      } else line(context, a, b, palette.line, isMany ? 1.5 : RAIL)
+        if (!palette.isDark) line(context, a, b, palette.ink, isCompact ? 3 : RAIL_WIDTH_PX + 2.4)
+        line(context, a, b, fill, isCompact ? 2 : RAIL_WIDTH_PX)
+      } else line(context, a, b, palette.line, isCompact ? 1.5 : RAIL_WIDTH_PX)
     }
-    const turns = script.acts.flatMap(act => ((act.do === 'off' || act.do === 'forget') && act.node === node ? [act.at, act.until ?? Infinity] : []))
-    const stops = [first, ...turns.filter(time => time > first && time < last), last].sort((a, b) => a - b)
+    const outageTimes = script.acts.flatMap(act => ((act.do === 'off' || act.do === 'forget') && act.node === node ? [act.at, act.until ?? Infinity] : []))
+    const stops = [first, ...outageTimes.filter(time => time > first && time < last), last].sort((a, b) => a - b)
     context.lineCap = 'butt'
     stops.slice(1).forEach((to, i) => {
       const from = stops[i]!
@@ -191,17 +191,17 @@ function paintRails(context: CanvasRenderingContext2D, picture: Picture, along: 
   })
 }
 
-function paintWay(context: CanvasRenderingContext2D, picture: Picture, along: (time: number) => number, i: number, hasBeads: boolean): void {
-  const { trace, layout, moment, palette, marks, chosen } = picture
+function paintLaneMessage(context: CanvasRenderingContext2D, scene: Scene, along: (time: number) => number, i: number, hasBeads: boolean): void {
+  const { trace, layout, moment, palette, avatars, chosen } = scene
   const { from, to, sentAt, arriveAt, kind, block, fate } = trace.messages
   const [a, b] = [laneOf(layout, from[i]!), laneOf(layout, to[i]!)]
-  const share = (time: number): number => (time - sentAt[i]!) / Math.max(1, arriveAt[i]! - sentAt[i]!)
+  const fraction = (time: number): number => (time - sentAt[i]!) / Math.max(1, arriveAt[i]! - sentAt[i]!)
   const isLost = fate[i] !== 0 && fate[i] !== CHANGED
-  const ends = isLost ? sentAt[i]! + (arriveAt[i]! - sentAt[i]!) * LOST_AT : arriveAt[i]!
-  const across = (time: number): number => a + (b - a) * share(time)
+  const ends = isLost ? sentAt[i]! + (arriveAt[i]! - sentAt[i]!) * LOST_FRACTION : arriveAt[i]!
+  const across = (time: number): number => a + (b - a) * fraction(time)
   // Fade the blocks that compete with the leading block.
-  const isPale = kind[i] === BLOCK && block[i] !== moment.leader && trace.heights.get(trace.messages.height[i]!) === moment.story
-  const colour = i === chosen ? palette.accent : palette.isDark ? marks[from[i]!]!.fill : palette.muted
+  const isPale = kind[i] === BLOCK && block[i] !== moment.leadingBlock && trace.heights.get(trace.messages.height[i]!) === moment.timeline
+  const colour = i === chosen ? palette.accent : palette.isDark ? avatars[from[i]!]!.fill : palette.muted
   context.globalAlpha = i === chosen ? 1 : (isPale ? 0.16 : palette.isDark ? 0.4 : 0.5) * (hasBeads ? 1 : 0.45)
   const width = i === chosen ? 3 : kind[i] === BLOCK && hasBeads ? 1.2 : 1
   const { at } = moment
@@ -215,23 +215,23 @@ function paintWay(context: CanvasRenderingContext2D, picture: Picture, along: (t
       colour,
       width
     )
-  if (!hasBeads || (picture.isBlind && ends > at)) return
+  if (!hasBeads || (scene.hidesFuture && ends > at)) return
   const place = pointOf(layout, along(ends), across(ends))
   context.globalAlpha = i === chosen ? 1 : isPale ? 0.25 : ends <= at ? 0.9 : 0.6
   if (isLost) cross(context, place, palette, 3.5)
-  else if (kind[i] !== BLOCK) bead(context, place, kind[i]!, marks[from[i]!]!.fill, palette, 4)
+  else if (kind[i] !== BLOCK) bead(context, place, kind[i]!, avatars[from[i]!]!.fill, palette, 4)
 }
 
 /** Marks the point at which a node reached a quorum. */
-function paintBar(context: CanvasRenderingContext2D, { layout, palette, marks }: Picture, along: number, node: number, isPast: boolean): void {
+function paintQuorumBar(context: CanvasRenderingContext2D, { layout, palette, avatars }: Scene, along: number, node: number, isPast: boolean): void {
   const lane = laneOf(layout, node)
-  const half = marks.length >= MANY ? 4 : 10
+  const half = avatars.length >= COMPACT_NODE_COUNT ? 4 : 10
   context.globalAlpha = isPast ? 1 : 0.75
-  line(context, pointOf(layout, along, lane - half), pointOf(layout, along, lane + half), palette.accent, marks.length >= MANY ? 2.5 : 4.5)
+  line(context, pointOf(layout, along, lane - half), pointOf(layout, along, lane + half), palette.accent, avatars.length >= COMPACT_NODE_COUNT ? 2.5 : 4.5)
 }
 
 /** Marks the point at which a node finalised a block. */
-function paintTick(context: CanvasRenderingContext2D, { x, y }: Point, { good, card }: Palette, isPast: boolean, isSmall: boolean): void {
+function paintFinalTick(context: CanvasRenderingContext2D, { x, y }: Point, { good, card }: Palette, isPast: boolean, isSmall: boolean): void {
   context.globalAlpha = isPast ? 1 : 0.75
   context.beginPath()
   context.arc(x, y, isSmall ? 2.6 : 8.5, 0, FULL_TURN)
@@ -258,7 +258,7 @@ function paintTick(context: CanvasRenderingContext2D, { x, y }: Point, { good, c
  * Draws the slice for the current time: a band between two lines, with a clock face that shows the
  * progress of the round.
  */
-function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, palette }: Picture): void {
+function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, palette }: Scene): void {
   const { isTall, from, to, width, height, centre, radius } = layout
   context.fillStyle = palette.card
   if (isTall) context.fillRect(0, from, width, to - from)
@@ -266,7 +266,7 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
   for (const along of [from, to]) line(context, pointOf(layout, along, 0), pointOf(layout, along, isTall ? width : height), palette.accent, 2.5)
   context.setLineDash([1, 7])
   // Omit the guide lines in large networks, where they would form a confusing grid of dots.
-  if (trace.nodes < MANY)
+  if (trace.nodes < COMPACT_NODE_COUNT)
     layout.nodes.forEach((_, node) => line(context, pointOf(layout, from, laneOf(layout, node)), pointOf(layout, to, laneOf(layout, node)), palette.line, 1.5))
   context.setLineDash([])
   const face = radius * 0.66
@@ -276,35 +276,35 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
   context.fill()
   for (let tick = 0; tick < 60; tick++) {
     const angle = (tick * FULL_TURN) / 60
-    const mark = (share: number): Point => ({ x: centre.x + Math.sin(angle) * face * share, y: centre.y - Math.cos(angle) * face * share })
-    line(context, mark(tick % 5 === 0 ? 0.88 : 0.93), mark(0.96), palette.edge, 1)
+    const dialPoint = (fraction: number): Point => ({ x: centre.x + Math.sin(angle) * face * fraction, y: centre.y - Math.cos(angle) * face * fraction })
+    line(context, dialPoint(tick % 5 === 0 ? 0.88 : 0.93), dialPoint(0.96), palette.edge, 1)
   }
-  if (moment.story === null) return
-  const gone = Math.min(0.999, (moment.at - moment.story.struckAt) / trace.room.intervalMs)
+  if (moment.timeline === null) return
+  const elapsed = Math.min(0.999, (moment.at - moment.timeline.proposedAt) / trace.room.intervalMs)
   context.beginPath()
-  context.arc(centre.x, centre.y, face, -Math.PI / 2, -Math.PI / 2 + gone * FULL_TURN)
+  context.arc(centre.x, centre.y, face, -Math.PI / 2, -Math.PI / 2 + elapsed * FULL_TURN)
   context.strokeStyle = palette.accent
   context.lineWidth = 4.5
   context.stroke()
 }
 
-function paintFlying(context: CanvasRenderingContext2D, picture: Picture, index: number): void {
-  const { trace, layout, moment, palette, marks, chosen } = picture
+function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index: number): void {
+  const { trace, layout, moment, palette, avatars, chosen } = scene
   const { from, to, kind, block } = trace.messages
   const [a, b] = [layout.nodes[from[index]!]!, layout.nodes[to[index]!]!]
-  const { share, isStuck } = wayOf(trace, index, moment.at)
-  const place = between(a, b, share)
-  const isMany = marks.length >= MANY
-  const isPale = chosen !== index && (chosen !== null || (kind[index] === BLOCK && moment.leader !== null && block[index] !== moment.leader))
+  const { fraction, isStuck } = progressOf(trace, index, moment.at)
+  const place = interpolate(a, b, fraction)
+  const isCompact = avatars.length >= COMPACT_NODE_COUNT
+  const isPale = chosen !== index && (chosen !== null || (kind[index] === BLOCK && moment.leadingBlock !== null && block[index] !== moment.leadingBlock))
   context.globalAlpha = isPale ? 0.3 : 1
   if (chosen === index) {
     context.setLineDash([1, 7])
     line(context, a, b, palette.accent, 2.5)
     context.setLineDash([])
   }
-  line(context, between(a, b, Math.max(0, share - TAIL)), place, palette.isDark ? marks[from[index]!]!.fill : palette.edge, isMany ? 1 : 2)
+  line(context, interpolate(a, b, Math.max(0, fraction - TAIL_FRACTION)), place, palette.isDark ? avatars[from[index]!]!.fill : palette.edge, isCompact ? 1 : 2)
   if (isStuck) cross(context, place, palette)
-  else bead(context, place, kind[index]!, marks[from[index]!]!.fill, palette, isMany ? 3 : 6.5)
+  else bead(context, place, kind[index]!, avatars[from[index]!]!.fill, palette, isCompact ? 3 : 6.5)
   if (chosen === index) {
     context.beginPath()
     context.arc(place.x, place.y, 14, 0, FULL_TURN)
@@ -319,15 +319,15 @@ function paintFlying(context: CanvasRenderingContext2D, picture: Picture, index:
  * Draws the votes that a node has counted as arcs around it. Votes have their voters' colours, and
  * commit votes are green.
  */
-function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette, marks, heardBy }: Picture, node: number): void {
+function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette, avatars, observer }: Scene, node: number): void {
   const { x, y } = layout.nodes[node]!
-  const seat = moment.seats[node]!
-  const radius = layout.node / 2 + (marks.length >= MANY ? 3 : 8)
+  const nodeState = moment.nodeStates[node]!
+  const radius = layout.avatarSize / 2 + (avatars.length >= COMPACT_NODE_COUNT ? 3 : 8)
   context.beginPath()
   context.arc(x, y, radius + 3, 0, FULL_TURN)
   context.fillStyle = palette.card
   context.fill()
-  if (seat.isOut || moment.story === null) return
+  if (nodeState.isDown || moment.timeline === null) return
   const ring = (at: number, colour: string, width: number, begin = 0, end = FULL_TURN): void => {
     context.beginPath()
     context.arc(x, y, at, begin - Math.PI / 2, end - Math.PI / 2)
@@ -335,29 +335,29 @@ function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette,
     context.lineWidth = width
     context.stroke()
   }
-  if (seat.isFinal) {
+  if (nodeState.isFinal) {
     for (const at of [radius - 1.5, radius + 2.5]) ring(at, palette.good, 1.8)
     return
   }
   // The observer knows only that the other nodes have voted, not which votes they have counted.
-  if (heardBy !== null && heardBy !== node) {
-    if (seat.votes.length + seat.finals.length > 0) ring(radius, seat.finals.length > 0 ? palette.good : palette.accent, marks.length >= MANY ? 3 : 4)
+  if (observer !== null && observer !== node) {
+    if (nodeState.votes.length + nodeState.finalVotes.length > 0) ring(radius, nodeState.finalVotes.length > 0 ? palette.good : palette.accent, avatars.length >= COMPACT_NODE_COUNT ? 3 : 4)
     return
   }
-  const counted = seat.isProved ? seat.finals : seat.votes
-  if (marks.length >= MANY) {
+  const counted = nodeState.isNotarised ? nodeState.finalVotes : nodeState.votes
+  if (avatars.length >= COMPACT_NODE_COUNT) {
     ring(radius, palette.edge, 1)
-    if (counted.length > 0) ring(radius, seat.isProved ? palette.good : palette.accent, 3, 0, (counted.length / marks.length) * FULL_TURN)
+    if (counted.length > 0) ring(radius, nodeState.isNotarised ? palette.good : palette.accent, 3, 0, (counted.length / avatars.length) * FULL_TURN)
     return
   }
   context.lineCap = 'butt'
-  const step = FULL_TURN / marks.length
+  const step = FULL_TURN / avatars.length
   const gap = 0.12
-  marks.forEach(({ fill }, voter) => {
+  avatars.forEach(({ fill }, voter) => {
     const [begin, end] = [voter * step + gap, (voter + 1) * step - gap]
     if (!counted.includes(voter)) return ring(radius, palette.edge, 1.3, begin, end)
     if (!palette.isDark) ring(radius, palette.ink, 7.5, begin - 0.03, end + 0.03)
-    ring(radius, seat.isProved ? palette.good : fill, 5, begin, end)
+    ring(radius, nodeState.isNotarised ? palette.good : fill, 5, begin, end)
   })
   context.lineCap = 'round'
 }
@@ -365,28 +365,28 @@ function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette,
 /**
  * Draws a zigzag line between neighbours on the ring that are on different sides of the partition.
  */
-function paintTear(context: CanvasRenderingContext2D, { layout: { nodes, centre, radius }, palette }: Picture, left: readonly number[]): void {
+function paintPartition(context: CanvasRenderingContext2D, { layout: { nodes, centre, radius }, palette }: Scene, left: readonly number[]): void {
   const ends = nodes.flatMap((place, node) => {
     const next = (node + 1) % nodes.length
     if (left.includes(node) === left.includes(next)) return []
-    const middle = between(place, nodes[next]!, 0.5)
+    const middle = interpolate(place, nodes[next]!, 0.5)
     const angle = Math.atan2(middle.y - centre.y, middle.x - centre.x)
     return [{ x: centre.x + Math.cos(angle) * radius * 1.25, y: centre.y + Math.sin(angle) * radius * 1.25 }]
   })
-  for (const [i, end] of ends.entries()) if (i % 2 === 0) jag(context, end, ends[i + 1] ?? centre, palette)
+  for (const [i, end] of ends.entries()) if (i % 2 === 0) paintZigzag(context, end, ends[i + 1] ?? centre, palette)
 }
 
 /** The length of one segment of the zigzag line. */
-const TOOTH = 18
+const TOOTH_PX = 18
 
-function jag(context: CanvasRenderingContext2D, a: Point, b: Point, { text }: Palette): void {
+function paintZigzag(context: CanvasRenderingContext2D, a: Point, b: Point, { text }: Palette): void {
   const length = Math.hypot(b.x - a.x, b.y - a.y)
-  const teeth = Math.max(2, Math.round(length / TOOTH))
+  const teeth = Math.max(2, Math.round(length / TOOTH_PX))
   const [nx, ny] = [-(b.y - a.y) / length, (b.x - a.x) / length]
   context.beginPath()
   context.moveTo(a.x, a.y)
   for (let i = 1; i < teeth; i++) {
-    const { x, y } = between(a, b, i / teeth)
+    const { x, y } = interpolate(a, b, i / teeth)
     const out = (i % 2 === 0 ? 6 : -6) * (i % 3 === 0 ? 0.6 : 1)
     context.lineTo(x + nx * out, y + ny * out)
   }

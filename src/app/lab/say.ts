@@ -1,29 +1,29 @@
 /** Describes a moment of a simulated run with a headline, a note and a speech bubble. */
 import type { LabScript } from '../../bridge/lab'
 import { labText } from '../i18n/lab'
-import { ARRIVED, splitAt, VOTE } from './moment'
-import type { Moment, Seat } from './moment'
+import { ARRIVED, partitionAt, VOTE } from './moment'
+import type { Moment, NodeSnapshot } from './moment'
 import type { Trace } from './trace'
 
-export interface Said {
-  head: string
+export interface Narration {
+  headline: string
   note: string
   /** A speech bubble and the node that it belongs to. */
   quip: { node: number; text: string } | null
 }
 
-const { say, quip } = labText
+const { narration: sentences, quip } = labText
 
 /** Returns the time of the next height's first proposal, or null if the trace ends before it. */
-function nextStrike(trace: Trace, time: number): number | null {
-  const next = trace.stories.find(({ struckAt }) => struckAt > time)
-  return next === undefined ? null : next.struckAt
+function nextProposalTime(trace: Trace, time: number): number | null {
+  const next = trace.timelines.find(({ proposedAt }) => proposedAt > time)
+  return next === undefined ? null : next.proposedAt
 }
 
 /** Returns the next vote for the leading block that will reach this node. */
-function nextVote({ messages: m }: Trace, { flying, leader, at }: Moment, node: number): { from: number; inMs: number } | null {
-  const coming = flying
-    .filter(i => m.to[i] === node && m.kind[i] === VOTE && m.block[i] === leader && m.fate[i] === ARRIVED)
+function nextVote({ messages: m }: Trace, { inFlight, leadingBlock, at }: Moment, node: number): { from: number; inMs: number } | null {
+  const coming = inFlight
+    .filter(i => m.to[i] === node && m.kind[i] === VOTE && m.block[i] === leadingBlock && m.fate[i] === ARRIVED)
     .sort((a, b) => m.arriveAt[a]! - m.arriveAt[b]!)[0]
   return coming === undefined ? null : { from: m.from[coming]!, inMs: m.arriveAt[coming]! - at }
 }
@@ -32,61 +32,61 @@ function nextVote({ messages: m }: Trace, { flying, leader, at }: Moment, node: 
  * Describes a partition or a shortage of running nodes. Returns null if neither is holding up the
  * current block.
  */
-function obstacle({ room: { quorum, names } }: Trace, script: LabScript, { at, seats, story }: Moment): Said | null {
-  if (story !== null && seats.every(({ isFinal, isOut }) => isFinal || isOut)) return null
-  const here = seats.flatMap(({ isOut }, node) => (isOut ? [] : [node]))
-  const tear = splitAt(script, at)
-  if (tear !== null) {
-    const left = here.filter(node => tear.left.includes(node)).length
-    const right = here.length - left
-    const note = say.tornNote(quorum, left, right)
-    return { head: Math.max(left, right) >= quorum ? say.tornOne : say.torn, note, quip: null }
+function narrateMissingQuorum({ room: { quorum, names } }: Trace, script: LabScript, { at, nodeStates, timeline }: Moment): Narration | null {
+  if (timeline !== null && nodeStates.every(({ isFinal, isDown }) => isFinal || isDown)) return null
+  const running = nodeStates.flatMap(({ isDown }, node) => (isDown ? [] : [node]))
+  const partition = partitionAt(script, at)
+  if (partition !== null) {
+    const left = running.filter(node => partition.left.includes(node)).length
+    const right = running.length - left
+    const note = sentences.partitionedNote(quorum, left, right)
+    return { headline: Math.max(left, right) >= quorum ? sentences.partitionedWithQuorum : sentences.partitioned, note, quip: null }
   }
-  if (here.length >= quorum) return null
-  const out = names.filter((_, node) => seats[node]!.isOut)
-  return { head: say.few(out), note: say.fewNote(quorum, here.length), quip: null }
+  if (running.length >= quorum) return null
+  const down = names.filter((_, node) => nodeStates[node]!.isDown)
+  return { headline: sentences.few(down), note: sentences.fewNote(quorum, running.length), quip: null }
 }
 
-const most = (seats: readonly Seat[], count: (seat: Seat) => number): number =>
-  seats.reduce((best, seat, node) => (!seat.isOut && count(seat) > count(seats[best]!) ? node : best), 0)
+const nodeWithHighest = (nodeStates: readonly NodeSnapshot[], count: (nodeState: NodeSnapshot) => number): number =>
+  nodeStates.reduce((best, nodeState, node) => (!nodeState.isDown && count(nodeState) > count(nodeStates[best]!) ? node : best), 0)
 
-function onVotes(trace: Trace, moment: Moment, leader: number): Said {
+function narrateVoting(trace: Trace, moment: Moment, leadingBlock: number): Narration {
   const { names, quorum } = trace.room
-  const { seats } = moment
-  const maker = names[trace.blocks[leader]!.maker]!
-  const ahead = seats.findIndex(({ isProved, isOut }) => isProved && !isOut)
-  if (ahead >= 0) return { head: say.proved(names[ahead]!, quorum), note: say.provedNote(quorum), quip: { node: ahead, text: quip.enough(quorum) } }
-  const node = most(seats, ({ votes }) => votes.length)
-  const votes = seats[node]!.votes.length
+  const { nodeStates } = moment
+  const proposer = names[trace.blocks[leadingBlock]!.maker]!
+  const ahead = nodeStates.findIndex(({ isNotarised, isDown }) => isNotarised && !isDown)
+  if (ahead >= 0) return { headline: sentences.proved(names[ahead]!, quorum), note: sentences.provedNote(quorum), quip: { node: ahead, text: quip.enough(quorum) } }
+  const node = nodeWithHighest(nodeStates, ({ votes }) => votes.length)
+  const votes = nodeStates[node]!.votes.length
   const coming = nextVote(trace, moment, node)
   return {
-    head: say.counting(names[node]!, votes, maker),
-    note: `${say.missing(votes, quorum)} ${coming === null ? (moment.flying.length === 0 ? say.nothing : '') : say.arrives(names[coming.from]!, coming.inMs)}`.trim(),
+    headline: sentences.counting(names[node]!, votes, proposer),
+    note: `${sentences.missing(votes, quorum)} ${coming === null ? (moment.inFlight.length === 0 ? sentences.nothing : '') : sentences.arrives(names[coming.from]!, coming.inMs)}`.trim(),
     quip: { node, text: quip.more(quorum - votes) }
   }
 }
 
-export function sayMoment(trace: Trace, script: LabScript, moment: Moment): Said {
+export function narrateMoment(trace: Trace, script: LabScript, moment: Moment): Narration {
   const { names } = trace.room
-  const { at, seats, story, leader } = moment
+  const { at, nodeStates, timeline, leadingBlock } = moment
   const { broken } = trace
-  if (broken !== null && at >= broken.at) return { head: broken.isFork ? say.fork : say.broken, note: broken.isFork ? say.forkNote : broken.text, quip: null }
-  const strike = nextStrike(trace, at)
-  const soon = strike === null ? '' : say.strikesIn(strike - at)
-  if (story === null) return { head: say.wait, note: soon, quip: null }
-  const knowing = seats.filter(({ isFinal, isOut }) => isFinal && !isOut).length
-  const here = seats.filter(({ isOut }) => !isOut).length
-  if (leader !== null && knowing > 0) {
-    const { maker } = trace.blocks[leader]!
-    const proud = seats[maker]!.isOut ? null : { node: maker, text: quip.mine }
-    if (knowing === here) return { head: say.final(names[maker]!), note: soon, quip: proud }
-    return { head: say.someFinal(names[maker]!, knowing, here), note: say.someNote, quip: proud }
+  if (broken !== null && at >= broken.at) return { headline: broken.isFork ? sentences.fork : sentences.broken, note: broken.isFork ? sentences.forkNote : broken.text, quip: null }
+  const nextProposal = nextProposalTime(trace, at)
+  const countdown = nextProposal === null ? '' : sentences.strikesIn(nextProposal - at)
+  if (timeline === null) return { headline: sentences.wait, note: countdown, quip: null }
+  const finalised = nodeStates.filter(({ isFinal, isDown }) => isFinal && !isDown).length
+  const running = nodeStates.filter(({ isDown }) => !isDown).length
+  if (leadingBlock !== null && finalised > 0) {
+    const { maker: proposer } = trace.blocks[leadingBlock]!
+    const winnerQuip = nodeStates[proposer]!.isDown ? null : { node: proposer, text: quip.mine }
+    if (finalised === running) return { headline: sentences.final(names[proposer]!), note: countdown, quip: winnerQuip }
+    return { headline: sentences.someFinal(names[proposer]!, finalised, running), note: sentences.someNote, quip: winnerQuip }
   }
-  const hindered = obstacle(trace, script, moment)
-  if (hindered !== null) return hindered
-  if (leader !== null && seats.some(({ votes }) => votes.length > 1)) return onVotes(trace, moment, leader)
-  const made = story.blocks.filter(block => trace.blocks[block]!.madeAt <= at).sort((a, b) => trace.blocks[a]!.rank - trace.blocks[b]!.rank)
-  const first = trace.blocks[made[0]!]!.maker
-  if (made.length === 1) return { head: say.turn(names[first]!), note: say.turnNote, quip: null }
-  return { head: say.struck(made.length), note: say.first(names[first]!), quip: seats[first]!.isOut ? null : { node: first, text: quip.first } }
+  const missingQuorum = narrateMissingQuorum(trace, script, moment)
+  if (missingQuorum !== null) return missingQuorum
+  if (leadingBlock !== null && nodeStates.some(({ votes }) => votes.length > 1)) return narrateVoting(trace, moment, leadingBlock)
+  const proposed = timeline.blocks.filter(block => trace.blocks[block]!.madeAt <= at).sort((a, b) => trace.blocks[a]!.rank - trace.blocks[b]!.rank)
+  const first = trace.blocks[proposed[0]!]!.maker
+  if (proposed.length === 1) return { headline: sentences.turn(names[first]!), note: sentences.turnNote, quip: null }
+  return { headline: sentences.struck(proposed.length), note: sentences.first(names[first]!), quip: nodeStates[first]!.isDown ? null : { node: first, text: quip.first } }
 }

@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest'
 import type { SimApi } from '../../bridge/api'
 import type { LabScript } from '../../bridge/lab'
 import { VerificationCache } from '../../core/crypto/verificationCache'
-import { LabRuns } from '../../sim/lab/labRuns'
+import { LabRunManager } from '../../sim/lab/labRuns'
 import { MODEL_VRF } from '../../sim/modelVrf'
 import { Random } from '../../sim/random'
-import { Hunt } from './hunt.svelte'
-import { Search } from './search'
+import { BackgroundSearch } from './hunt.svelte'
+import { FaultSearch } from './search'
 
-const runs = new LabRuns(async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }))
+const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }))
 const api = {
   openLab: async (script: LabScript) => runs.open(script),
   playLab: async (id: number, until: number) => runs.play(id, until),
@@ -17,9 +17,9 @@ const api = {
 } as unknown as SimApi
 const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 1, nodes: 4, acts: [] }
 
-function search(cheats: number, seed: number): Search {
+function search(byzantineCount: number, seed: number): FaultSearch {
   const random = new Random(seed)
-  return new Search(api, ROOM, cheats, below => random.below(below))
+  return new FaultSearch(api, ROOM, byzantineCount, below => random.below(below))
 }
 
 describe('fault search', () => {
@@ -31,28 +31,28 @@ describe('fault search', () => {
   }, 120_000)
 
   it('finds no failure when fewer than a third of the nodes are Byzantine', async () => {
-    for (const cheats of [0, 1]) {
-      const looking = search(cheats, 5 + cheats)
-      expect(await looking.run(tried => (looking.isOn = tried < 12)), `${cheats} Byzantine nodes`).toBeNull()
+    for (const byzantineCount of [0, 1]) {
+      const faultSearch = search(byzantineCount, 5 + byzantineCount)
+      expect(await faultSearch.run(tried => (faultSearch.isRunning = tried < 12)), `${byzantineCount} Byzantine nodes`).toBeNull()
     }
   }, 120_000)
 
   it('runs in a background worker, which it closes on completion or failure', async () => {
     const random = new Random(4)
     let isOpen = false
-    let die: (message: string) => void = () => undefined
+    let crashWorker: (message: string) => void = () => undefined
     const open = () => {
       isOpen = true
-      return { api, onFailure: (handler: typeof die) => (die = handler), close: () => (isOpen = false) }
+      return { api, onFailure: (handler: typeof crashWorker) => (crashWorker = handler), close: () => (isOpen = false) }
     }
-    const hunt = new Hunt(open, below => random.below(below))
-    const begun = hunt.begin({ ...ROOM, pace: 60_000 }, 2)
-    expect([hunt.isOn, isOpen]).toEqual([true, true])
-    await begun
-    expect([hunt.isOn, isOpen, hunt.found?.what, hunt.found?.script.pace]).toEqual([false, false, 'fork', undefined])
-    const again = hunt.begin(ROOM, 0)
-    die('The worker has ended.')
-    await again
-    expect([hunt.isOn, isOpen, hunt.found, hunt.failure]).toEqual([false, false, null, 'The worker has ended.'])
+    const background = new BackgroundSearch(open, below => random.below(below))
+    const firstSearch = background.start({ ...ROOM, pace: 60_000 }, 2)
+    expect([background.isRunning, isOpen]).toEqual([true, true])
+    await firstSearch
+    expect([background.isRunning, isOpen, background.found?.what, background.found?.script.pace]).toEqual([false, false, 'fork', undefined])
+    const secondSearch = background.start(ROOM, 0)
+    crashWorker('The worker has ended.')
+    await secondSearch
+    expect([background.isRunning, isOpen, background.found, background.failure]).toEqual([false, false, null, 'The worker has ended.'])
   }, 120_000)
 })

@@ -4,7 +4,7 @@
  */
 
 /** An idle period of one block interval takes up this much of the scale, in ms. */
-const PAUSE_PLACE = 100
+const IDLE_INTERVAL_LENGTH = 100
 /** A gap of up to this length counts as part of the surrounding busy period. */
 const SHORT_PAUSE_MS = 60
 
@@ -13,10 +13,10 @@ export class TimeScale {
   readonly #from: number[] = []
   readonly #to: number[] = []
   /** The position at which each busy period starts. */
-  readonly #places: number[] = []
+  readonly #positions: number[] = []
   #until = 0
   /** The length on the scale of one idle millisecond. */
-  readonly #quiet: number
+  readonly #idleScale: number
 
   /**
    * @param intervalMs the block interval
@@ -24,30 +24,30 @@ export class TimeScale {
    */
   constructor(
     intervalMs: number,
-    readonly busyShare = 1
+    readonly busyScale = 1
   ) {
-    this.#quiet = PAUSE_PLACE / intervalMs
+    this.#idleScale = IDLE_INTERVAL_LENGTH / intervalMs
   }
 
   /** Records that a message is in flight during this period. Calls must be in order of `from`. */
-  busy(from: number, to: number): void {
+  addBusyPeriod(from: number, to: number): void {
     const last = this.#to.length - 1
     if (last >= 0 && from <= this.#to[last]! + SHORT_PAUSE_MS) {
       this.#to[last] = Math.max(this.#to[last]!, to)
       return
     }
     const pause = from - (this.#to[last] ?? 0)
-    this.#places.push(this.#endOf(last) + pause * this.#quiet)
+    this.#positions.push(this.#endOf(last) + pause * this.#idleScale)
     this.#from.push(from)
     this.#to.push(to)
   }
 
-  reach(until: number): void {
+  extendTo(until: number): void {
     this.#until = until
   }
 
-  #endOf(stretch: number): number {
-    return stretch < 0 ? 0 : this.#places[stretch]! + (this.#to[stretch]! - this.#from[stretch]!) * this.busyShare
+  #endOf(period: number): number {
+    return period < 0 ? 0 : this.#positions[period]! + (this.#to[period]! - this.#from[period]!) * this.busyScale
   }
 
   /** Returns the index of the last entry that is not greater than `value`, or -1. */
@@ -62,23 +62,23 @@ export class TimeScale {
   }
 
   /** Returns the position on the scale for a time in ms since the start. */
-  place(time: number): number {
+  position(time: number): number {
     const i = this.#find(this.#from, time)
     const inside = i < 0 ? 0 : Math.min(time, this.#to[i]!) - this.#from[i]!
     const after = time - (i < 0 ? 0 : Math.min(time, this.#to[i]!))
-    return (i < 0 ? 0 : this.#places[i]!) + inside * this.busyShare + after * this.#quiet
+    return (i < 0 ? 0 : this.#positions[i]!) + inside * this.busyScale + after * this.#idleScale
   }
 
-  time(place: number): number {
-    const i = this.#find(this.#places, place)
-    if (i < 0) return Math.max(0, place / this.#quiet)
-    const beyond = place - this.#places[i]!
-    const length = (this.#to[i]! - this.#from[i]!) * this.busyShare
-    return beyond <= length ? this.#from[i]! + beyond / this.busyShare : this.#to[i]! + (beyond - length) / this.#quiet
+  time(position: number): number {
+    const i = this.#find(this.#positions, position)
+    if (i < 0) return Math.max(0, position / this.#idleScale)
+    const beyond = position - this.#positions[i]!
+    const length = (this.#to[i]! - this.#from[i]!) * this.busyScale
+    return beyond <= length ? this.#from[i]! + beyond / this.busyScale : this.#to[i]! + (beyond - length) / this.#idleScale
   }
 
   /** The length of the scale up to the end of the trace. */
   get length(): number {
-    return this.place(this.#until)
+    return this.position(this.#until)
   }
 }

@@ -2,31 +2,31 @@
  * The record of a run's messages, blocks and events in time order. It is append-only, so any
  * earlier moment can be read again.
  */
-import { MARKS } from '../../bridge/lab'
-import type { Broken, LabBlock, LabPiece, LabRoom, MessageColumns, OwnTrouble } from '../../bridge/lab'
+import { TRACE_EVENT_KINDS } from '../../bridge/lab'
+import type { LabViolation, LabBlock, LabPiece, LabRoom, MessageColumns, CustomRulesError } from '../../bridge/lab'
 import { TimeScale } from './timeScale'
 
 /** The initial capacity of the message columns, which holds about ten blocks of a small network. */
-const FIRST_ROOM = 1024
+const INITIAL_CAPACITY = 1024
 
 /** The time at which a node notarised or finalised a block, and the index of that block. */
-export interface Reached {
+export interface Milestone {
   at: number
   block: number
 }
 
 /** The proposals, notarisations and finalisations at one height, across all nodes. */
-export interface HeightStory {
+export interface HeightTimeline {
   height: number
   /** When the first block at this height was proposed. */
-  struckAt: number
+  proposedAt: number
   /** The index of the first message for this height, or Infinity if there is none yet. */
   firstMessage: number
   /** The indices of all blocks proposed at this height. */
   blocks: number[]
   /** When each node notarised a block, and when it finalised one. */
-  proved: Map<number, Reached>
-  final: Map<number, Reached>
+  notarised: Map<number, Milestone>
+  final: Map<number, Milestone>
 }
 
 function emptyColumns(length: number): MessageColumns {
@@ -44,21 +44,21 @@ function emptyColumns(length: number): MessageColumns {
 }
 
 export class Trace {
-  messages = emptyColumns(FIRST_ROOM)
+  messages = emptyColumns(INITIAL_CAPACITY)
   /** The number of messages. The columns may have spare capacity beyond it. */
   length = 0
   readonly blocks: LabBlock[] = []
-  readonly heights = new Map<number, HeightStory>()
+  readonly heights = new Map<number, HeightTimeline>()
   /** The time up to which the trace is complete, in ms since the start. */
   until = 0
   /**
    * A four-word digest of the run up to `fingerprintAt`. It is empty until the run reaches that
    * time.
    */
-  words = ''
-  broken: Broken | null = null
+  fingerprint = ''
+  broken: LabViolation | null = null
   /** The first error raised by the user's custom rules. */
-  trouble: OwnTrouble | null = null
+  scriptError: CustomRulesError | null = null
   /**
    * For each proposer whose block appears in evidence of misbehaviour, the time of the first such
    * evidence.
@@ -66,40 +66,40 @@ export class Trace {
   readonly convicted = new Map<number, number>()
   readonly scale: TimeScale
   /** The longest latency of any message so far. */
-  longestWay = 0
+  maxLatencyMs = 0
 
   /** @param busyScale the length on the time scale of one millisecond with messages in flight */
   constructor(
     readonly room: LabRoom,
-    readonly wordsAt: number,
-    busyShare = 1
+    readonly fingerprintAt: number,
+    busyScale = 1
   ) {
-    this.scale = new TimeScale(room.intervalMs, busyShare)
+    this.scale = new TimeScale(room.intervalMs, busyScale)
   }
 
   get nodes(): number {
     return this.room.names.length
   }
 
-  add({ until, messages, marks, blocks, digest, broken, trouble }: LabPiece): void {
+  add({ until, messages, marks: events, blocks, digest, broken, trouble: scriptError }: LabPiece): void {
     for (const block of blocks) {
-      this.#story(block.height, block.madeAt).blocks.push(this.blocks.length)
+      this.#timelineFor(block.height, block.madeAt).blocks.push(this.blocks.length)
       this.blocks.push(block)
     }
     this.#append(messages)
-    for (let i = 0; i < marks.at.length; i++) this.#mark(MARKS[marks.mark[i]!]!, marks.node[i]!, marks.height[i]!, { at: marks.at[i]!, block: marks.block[i]! })
+    for (let i = 0; i < events.at.length; i++) this.#addEvent(TRACE_EVENT_KINDS[events.mark[i]!]!, events.node[i]!, events.height[i]!, { at: events.at[i]!, block: events.block[i]! })
     this.until = until
-    if (until === this.wordsAt) this.words = digest
+    if (until === this.fingerprintAt) this.fingerprint = digest
     this.broken = broken
-    this.trouble = trouble ?? null
-    this.scale.reach(until)
+    this.scriptError = scriptError ?? null
+    this.scale.extendTo(until)
   }
 
-  #story(height: number, at: number): HeightStory {
-    let story = this.heights.get(height)
-    if (story === undefined)
-      this.heights.set(height, (story = { height, struckAt: at, firstMessage: Infinity, blocks: [], proved: new Map(), final: new Map() }))
-    return story
+  #timelineFor(height: number, at: number): HeightTimeline {
+    let timeline = this.heights.get(height)
+    if (timeline === undefined)
+      this.heights.set(height, (timeline = { height, proposedAt: at, firstMessage: Infinity, blocks: [], notarised: new Map(), final: new Map() }))
+    return timeline
   }
 
   #append(more: MessageColumns): void {
@@ -112,22 +112,22 @@ export class Trace {
     for (const [name, column] of Object.entries(more)) this.messages[name as keyof MessageColumns].set(column as Uint8Array, this.length)
     for (let i = 0; i < added; i++) {
       const [sentAt, arriveAt] = [more.sentAt[i]!, more.arriveAt[i]!]
-      this.#story(more.height[i]!, sentAt).firstMessage = Math.min(this.heights.get(more.height[i]!)!.firstMessage, this.length + i)
-      this.longestWay = Math.max(this.longestWay, arriveAt - sentAt)
-      this.scale.busy(sentAt, arriveAt)
+      this.#timelineFor(more.height[i]!, sentAt).firstMessage = Math.min(this.heights.get(more.height[i]!)!.firstMessage, this.length + i)
+      this.maxLatencyMs = Math.max(this.maxLatencyMs, arriveAt - sentAt)
+      this.scale.addBusyPeriod(sentAt, arriveAt)
     }
     this.length += added
   }
 
-  #mark(mark: (typeof MARKS)[number], node: number, height: number, reached: Reached): void {
-    if (mark === 'evidence') {
-      const { maker } = this.blocks[reached.block]!
-      if (!this.convicted.has(maker)) this.convicted.set(maker, reached.at)
+  #addEvent(kind: (typeof TRACE_EVENT_KINDS)[number], node: number, height: number, milestone: Milestone): void {
+    if (kind === 'evidence') {
+      const { maker: proposer } = this.blocks[milestone.block]!
+      if (!this.convicted.has(proposer)) this.convicted.set(proposer, milestone.at)
       return
     }
-    const story = this.#story(height, reached.at)
-    const places = mark === 'final' ? story.final : story.proved
-    if (!places.has(node)) places.set(node, reached)
+    const timeline = this.#timelineFor(height, milestone.at)
+    const milestones = kind === 'final' ? timeline.final : timeline.notarised
+    if (!milestones.has(node)) milestones.set(node, milestone)
   }
 
   /** Returns the number of messages sent up to and including this time. */
@@ -152,7 +152,7 @@ export class Trace {
     const take = (at: number): void => {
       if (forward ? at > time && at < best : at < time && at > best) best = at
     }
-    const [first, last] = forward ? [this.sentBy(time - this.longestWay - 1), this.length] : [this.sentBy(time - 2 * this.longestWay - 1), this.sentBy(time)]
+    const [first, last] = forward ? [this.sentBy(time - this.maxLatencyMs - 1), this.length] : [this.sentBy(time - 2 * this.maxLatencyMs - 1), this.sentBy(time)]
     for (let i = first; i < last; i++) {
       take(sentAt[i]!)
       take(arriveAt[i]!)
@@ -170,7 +170,7 @@ export class Trace {
   }
 
   /** The timelines in order of height. */
-  get stories(): HeightStory[] {
+  get timelines(): HeightTimeline[] {
     return [...this.heights.values()].sort((a, b) => a.height - b.height)
   }
 }

@@ -3,8 +3,8 @@
   import { liveText as text } from '../i18n/live'
   import { decidedHead } from '../logic/winner'
   import type { RingNode } from '../logic/ring'
-  import { hearers } from './deed'
-  import { lastDeeds } from './deeds'
+  import { countReachableNodes } from './deed'
+  import { recentEvents } from './deeds'
 
   /** Shows the user's name in the room and the recent events, below the headline. */
   let { nodes }: { nodes: readonly RingNode[] } = $props()
@@ -12,7 +12,7 @@
 
   const view = $derived(session.node)
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
-  const deeds = $derived(view.status ? lastDeeds(view.events, view.status, head) : [])
+  const events = $derived(view.status ? recentEvents(view.events, view.status, head) : [])
   /**
    * The resolution of the displayed ages. They advance with the node's updates, which cause a paint
    * anyway, and follow the clock only when no update arrives for this long.
@@ -21,9 +21,9 @@
   const now = $derived(clock.seconds - view.updatedAt < AGE_STEP_MS ? view.updatedAt : clock.seconds)
 </script>
 
-{#if view.status}<p class="muted">{text.lead(view.status.name, hearers(nodes, view.peers))}</p>{/if}
+{#if view.status}<p class="muted">{text.lead(view.status.name, countReachableNodes(nodes, view.peers))}</p>{/if}
 <ul aria-label={text.lately}>
-  {#each deeds as { seq, at, text: what } (seq)}<li><span class="muted small">{text.ago(now - at)}</span> <span class="what">{what}</span></li>{/each}
+  {#each events as { seq, at, text: description } (seq)}<li><span class="muted small">{text.ago(now - at)}</span> <span class="what">{description}</span></li>{/each}
 </ul>
 
 <style>

@@ -10,24 +10,24 @@
 </script>
 
 <script lang="ts">
-  import Words from '../components/Words.svelte'
+  import NoBreakText from '../components/Words.svelte'
 
   /**
    * One action on the Live screen. `labels` holds its title and a short description. `action` is a
    * link target or a click handler.
    */
-  let { icon, words, act, primary = false }: { icon: keyof typeof ICONS; words: readonly string[]; act: string | (() => unknown); primary?: boolean } = $props()
+  let { icon, labels, action, primary = false }: { icon: keyof typeof ICONS; labels: readonly string[]; action: string | (() => unknown); primary?: boolean } = $props()
 </script>
 
-{#snippet inner()}
+{#snippet content()}
   <svg viewBox="0 0 24 24" aria-hidden="true"><path d={ICONS[icon]} /></svg>
-  <span><strong><Words text={words[0]!} /></strong> <small>{words[1]}</small></span>
+  <span><strong><NoBreakText text={labels[0]!} /></strong> <small>{labels[1]}</small></span>
 {/snippet}
 
-{#if typeof act === 'string'}
-  <a class={{ primary }} href={act}>{@render inner()}</a>
+{#if typeof action === 'string'}
+  <a class={{ primary }} href={action}>{@render content()}</a>
 {:else}
-  <button class={{ primary }} type="button" onclick={act}>{@render inner()}</button>
+  <button class={{ primary }} type="button" onclick={action}>{@render content()}</button>
 {/if}
 
 <style>

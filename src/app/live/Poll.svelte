@@ -11,14 +11,14 @@
   const id = $props.id()
 
   /** The poll limits, which mirror those in core/limits.ts. The lengths are in characters. */
-  const OPTIONS_MAX = 6
-  const QUESTION_MAX = 140
-  const OPTION_MAX = 40
+  const MAX_OPTIONS = 6
+  const MAX_QUESTION_LENGTH = 140
+  const MAX_OPTION_LENGTH = 40
 
   const social = $derived(session.node.social)
   const poll = $derived(social?.poll ?? null)
-  const left = $derived(poll === null ? 0 : Math.max(0, poll.until - (session.node.status?.height ?? 0)))
-  const all = $derived(poll?.options.reduce((sum, { votes }) => sum + votes, 0) ?? 0)
+  const remainingBlocks = $derived(poll === null ? 0 : Math.max(0, poll.until - (session.node.status?.height ?? 0)))
+  const totalVotes = $derived(poll?.options.reduce((sum, { votes }) => sum + votes, 0) ?? 0)
   let question = $state('')
   let options = $state(['', ''])
   let failure = $state('')
@@ -26,7 +26,7 @@
   async function submit(intent: TransactionIntent, done: string): Promise<boolean> {
     const result = await session.tab.submit(intent)
     failure = result.ok ? '' : result.message
-    if (result.ok) announcer.answer(done)
+    if (result.ok) announcer.announceNow(done)
     return result.ok
   }
   async function ask(event: SubmitEvent) {
@@ -49,27 +49,27 @@
               class="button"
               type="button"
               aria-pressed={option.mine}
-              disabled={left === 0}
+              disabled={remainingBlocks === 0}
               onclick={() => submit({ kind: 'answer', option: i }, text.answered)}
               >{option.text}{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}</button
             >
-            <Bar share={all === 0 ? 0 : option.votes / all} />
+            <Bar share={totalVotes === 0 ? 0 : option.votes / totalVotes} />
             <span class="small">{text.votes(option.votes)}</span>
           </li>
         {/each}
       </ul>
-      <p class="muted small">{left > 0 ? text.open(left) : text.over}</p>
+      <p class="muted small">{remainingBlocks > 0 ? text.open(remainingBlocks) : text.over}</p>
     {/if}
-    {#if left === 0}
+    {#if remainingBlocks === 0}
       <details>
         <summary id={poll ? undefined : `${id}-title`}><strong>{text.heading}</strong></summary>
         <form class="stack" onsubmit={ask}>
           <p class="muted small">{text.lead}</p>
           <label for="{id}-question">{text.question}</label>
-          <input id="{id}-question" maxlength={QUESTION_MAX} required autocomplete="off" bind:value={question} />
+          <input id="{id}-question" maxlength={MAX_QUESTION_LENGTH} required autocomplete="off" bind:value={question} />
           {#each options as _, i (i)}
             <input
-              maxlength={OPTION_MAX}
+              maxlength={MAX_OPTION_LENGTH}
               required={i < 2}
               autocomplete="off"
               aria-label={text.option(i + 1)}
@@ -79,7 +79,7 @@
           {/each}
           <p class="actions">
             <button class="button primary" type="submit">{text.send}</button>
-            {#if options.length < OPTIONS_MAX}<button class="button" type="button" onclick={() => options.push('')}>{text.more}</button>{/if}
+            {#if options.length < MAX_OPTIONS}<button class="button" type="button" onclick={() => options.push('')}>{text.more}</button>{/if}
           </p>
         </form>
       </details>

@@ -3,8 +3,8 @@
   import { liveText as text } from '../i18n/live'
   import { nodeText } from '../i18n/node'
   import { useApp } from '../context'
-  import { PLAIN_TERMS } from '../logic/allyTerms'
-  import { amountText } from '../logic/amount'
+  import { DEFAULT_ALLIANCE_TERMS } from '../logic/allyTerms'
+  import { formatAmount } from '../logic/amount'
   import type { RingNode } from '../logic/ring'
   import AmountForm from '../screens/node/AmountForm.svelte'
 
@@ -16,27 +16,27 @@
   const { session, announcer } = useApp()
 
   const social = $derived(session.node.social)
-  const bond = $derived(
+  const alliance = $derived(
     social?.alliances.find(
       ({ status, members, mine }) => mine && (status === 'offered' || status === 'active') && members.some(({ publicKey }) => publicKey === node.publicKey)
     ) ?? null
   )
   let failure = $state('')
-  $effect(() => session.tab.social.begin())
+  $effect(() => session.tab.social.subscribe())
 
-  async function ask() {
-    const terms = social?.suggestions.find(({ publicKey }) => publicKey === node.publicKey)?.terms ?? PLAIN_TERMS
+  async function proposeAlliance() {
+    const terms = social?.suggestions.find(({ publicKey }) => publicKey === node.publicKey)?.terms ?? DEFAULT_ALLIANCE_TERMS
     const result = await session.tab.submit({ kind: 'propose-alliance', members: [node.publicKey], purpose: 'blockProduction', label: '', terms })
     failure = result.ok ? '' : result.message
-    if (result.ok) announcer.answer(allianceText.propose.sent(node.name))
+    if (result.ok) announcer.announceNow(allianceText.propose.sent(node.name))
   }
 </script>
 
-{#if bond === null}
-  <p><button class="button primary" type="button" onclick={ask}>{text.ask}</button></p>
-{:else if bond.status === 'active'}
+{#if alliance === null}
+  <p><button class="button primary" type="button" onclick={proposeAlliance}>{text.ask}</button></p>
+{:else if alliance.status === 'active'}
   <p>{text.allied}</p>
-{:else if bond.signedByMe}
+{:else if alliance.signedByMe}
   <p>{text.asked(node.name)}</p>
 {:else}
   <p><a class="button primary" href="#/alliances" onclick={onclose}>{text.answer(node.name)[0]}</a></p>
@@ -48,7 +48,7 @@
     id="give"
     actions={[{ kind: 'transfer', text: nodeText.transferDo }]}
     intent={(kind, amount) => ({ kind, to: node.publicKey, amount })}
-    told={(_, amount) => nodeText.sentTransfer(amount, node.name)}
+    describeSent={(_, amount) => nodeText.sentTransfer(amount, node.name)}
   />
-  {#if session.node.me}<p class="muted small">{text.owned(amountText(session.node.me.balance))}</p>{/if}
+  {#if session.node.me}<p class="muted small">{text.owned(formatAmount(session.node.me.balance))}</p>{/if}
 </section>

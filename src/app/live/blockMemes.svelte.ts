@@ -2,7 +2,7 @@
 import type { MemeView } from '../../bridge/memes'
 
 /** The number of heights cached, which is more than the block strip shows. */
-const HEIGHTS_KEPT = 32
+const MAX_CACHED_HEIGHTS = 32
 
 class BlockMemes {
   /**
@@ -15,11 +15,11 @@ class BlockMemes {
    * @param memes the latest memes, newest first; cached entries below their lowest height are
    *   retained
    */
-  take(memes: readonly MemeView[]): void {
+  update(memes: readonly MemeView[]): void {
     const lowest = memes.at(-1)?.height ?? 0
     const older = [...this.byHeight].filter(([height]) => height < lowest)
-    const made = memes.filter(({ automatic }) => !automatic).toReversed()
-    this.byHeight = new Map([...older, ...made.map(meme => [meme.height, meme] as const)].slice(-HEIGHTS_KEPT))
+    const userMade = memes.filter(({ automatic }) => !automatic).toReversed()
+    this.byHeight = new Map([...older, ...userMade.map(meme => [meme.height, meme] as const)].slice(-MAX_CACHED_HEIGHTS))
   }
 }
 

@@ -1,37 +1,37 @@
 import { describe, expect, it } from 'vitest'
 import { liveNodes } from '../logic/ring'
 import { FakeNetwork } from '../testing/fakeBackend'
-import { deedText, hearers, type DeedFacts } from './deed'
+import { headlineText, countReachableNodes, type HeadlineFacts } from './deed'
 
 const network = new FakeNetwork(5)
 const { agents, peers, status, chain } = network.slices()
 const head = chain.blocks.at(-1)!
 const own = agents.find(({ mine }) => mine)!
-const says = (change: Partial<DeedFacts> = {}) =>
-  deedText({ status, head, nodes: liveNodes(agents, peers, status), peers, hasSent: false, hasMeme: false, ...change })
+const headline = (change: Partial<HeadlineFacts> = {}) =>
+  headlineText({ status, head, nodes: liveNodes(agents, peers, status), peers, hasSent: false, hasMeme: false, ...change })
 
 describe('Live screen headline', () => {
-  it('reports the node’s vote for the winning block', () => expect(says({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
+  it('reports the node’s vote for the winning block', () => expect(headline({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
   it('does not report a vote that the node did not cast', () => {
-    expect(says()).toBe('Moth-42’s block won.')
-    expect(says({ hasSent: true })).toBe('You sent a block, and Moth-42’s won.')
+    expect(headline()).toBe('Moth-42’s block won.')
+    expect(headline({ hasSent: true })).toBe('You sent a block, and Moth-42’s won.')
   })
   it('reports that the node’s own block won, and mentions its meme', () => {
     const mine = { ...head, proposer: own.publicKey, voted: true as const }
-    expect(says({ head: mine })).toBe('Your block won.')
-    expect(says({ head: mine, hasMeme: true })).toBe('Your block won, with your meme on it.')
+    expect(headline({ head: mine })).toBe('Your block won.')
+    expect(headline({ head: mine, hasMeme: true })).toBe('Your block won, with your meme on it.')
   })
   it('does not report a tentative block as a winner', () => {
-    expect(says({ head: { ...head, status: 'tentative', voted: true } })).toBe('Moth-42’s block waits for votes.')
-    expect(says({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe('Your block waits for votes.')
+    expect(headline({ head: { ...head, status: 'tentative', voted: true } })).toBe('Moth-42’s block waits for votes.')
+    expect(headline({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe('Your block waits for votes.')
   })
-  it('reports that a light node verified the block', () => expect(says({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
+  it('reports that a light node verified the block', () => expect(headline({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
   it('lists who is present when only the server is online, leaving out sleeping nodes', () => {
     const few = agents.map(agent => ({ ...agent, online: agent === agents[0] }))
-    expect(says({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
-    expect(says({ nodes: [], peers: [] })).toBe('Only you are here now.')
+    expect(headline({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
+    expect(headline({ nodes: [], peers: [] })).toBe('Only you are here now.')
   })
-  it('reports that the user has cut the node off', () => expect(says({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
+  it('reports that the user has cut the node off', () => expect(headline({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
 })
 
 it('counts only online nodes as reachable, and none if there is no connection', () => {
@@ -42,6 +42,6 @@ it('counts only online nodes as reachable, and none if there is no connection', 
   )
   const awake = agents.slice(0, 2).filter(({ mine }) => !mine).length
   expect(peers.length).toBeGreaterThan(awake)
-  expect(hearers(nodes, peers)).toBe(awake)
-  expect(hearers(nodes, [])).toBe(0)
+  expect(countReachableNodes(nodes, peers)).toBe(awake)
+  expect(countReachableNodes(nodes, [])).toBe(0)
 })

@@ -6,7 +6,7 @@ import { liveText } from '../i18n/live'
 import { isCutOff } from '../logic/condition'
 import type { RingNode } from '../logic/ring'
 
-export interface DeedFacts {
+export interface HeadlineFacts {
   status: Status
   /** The latest block that the chain builds on, or null if there is none yet. */
   head: BlockView | null
@@ -19,22 +19,22 @@ export interface DeedFacts {
 }
 
 /** With at most this many other nodes, the headline lists who is present instead of who won. */
-const FEW = 1
+const MAX_OTHERS_IN_QUIET_ROOM = 1
 
 /** Returns the other nodes that are online and not cut off. */
-const othersHere = (nodes: readonly RingNode[]): RingNode[] => nodes.filter(({ mine, online, cut }) => !mine && online && !cut)
+const otherOnlineNodes = (nodes: readonly RingNode[]): RingNode[] => nodes.filter(({ mine, online, cut }) => !mine && online && !cut)
 
 /**
  * Counts the nodes that this node's messages reach. A sleeping node does not count, even if its
  * connection is still open.
  */
-export const hearers = (nodes: readonly RingNode[], peers: readonly PeerView[]): number => (peers.some(({ cut }) => !cut) ? othersHere(nodes).length : 0)
+export const countReachableNodes = (nodes: readonly RingNode[], peers: readonly PeerView[]): number => (peers.some(({ cut }) => !cut) ? otherOnlineNodes(nodes).length : 0)
 
-export const isQuiet = (nodes: readonly RingNode[]): boolean => othersHere(nodes).length <= FEW
+export const isQuietRoom = (nodes: readonly RingNode[]): boolean => otherOnlineNodes(nodes).length <= MAX_OTHERS_IN_QUIET_ROOM
 
-export function deedText({ status, head, nodes, peers, hasSent, hasMeme }: DeedFacts): string {
+export function headlineText({ status, head, nodes, peers, hasSent, hasMeme }: HeadlineFacts): string {
   if (isCutOff(peers)) return liveText.cut
-  if (head === null || head.height === 0 || isQuiet(nodes)) return liveText.few(othersHere(nodes).map(({ name }) => name))
+  if (head === null || head.height === 0 || isQuietRoom(nodes)) return liveText.few(otherOnlineNodes(nodes).map(({ name }) => name))
   const { proposerName: name } = head
   const isMine = head.proposer === status.publicKey
   if (head.status === 'tentative') return isMine ? liveText.waits : liveText.waitsFor(name)

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { lastDeeds } from './deeds'
+import { recentEvents } from './deeds'
 
 const me = { publicKey: 'me', name: 'Moth-42' }
-const events = told => told.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
-const texts = told => lastDeeds(events(told), me, { hash: 'head' }).map(({ text }) => text)
+const events = overrides => overrides.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
+const texts = overrides => recentEvents(events(overrides), me, { hash: 'head' }).map(({ text }) => text)
 
 describe('recent events near the headline', () => {
   it('lists the node’s latest winning block and the latest event of each other agent', () => {

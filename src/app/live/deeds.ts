@@ -4,36 +4,36 @@
 import type { BlockView, EventView, Hex } from '../../bridge/views'
 import { liveText } from '../i18n/live'
 
-export interface Deed {
+export interface RecentEvent {
   seq: number
   at: number
   text: string
 }
 
 /** More lines would push the chain out of its position beside the clock. */
-const DEEDS = 3
+const MAX_RECENT_EVENTS = 3
 
 /**
  * Returns the events to show, newest first, with at most one per agent.
  * @param events the node's events, oldest first
  * @param head the block that the headline describes, whose events are skipped
  */
-export function lastDeeds(events: readonly EventView[], me: { publicKey: Hex; name: string }, head: Pick<BlockView, 'hash'> | null): Deed[] {
-  const told = new Set<Hex>()
-  const deeds: Deed[] = []
+export function recentEvents(events: readonly EventView[], me: { publicKey: Hex; name: string }, head: Pick<BlockView, 'hash'> | null): RecentEvent[] {
+  const listedAgents = new Set<Hex>()
+  const recent: RecentEvent[] = []
   for (const event of events.toReversed()) {
-    if (deeds.length === DEEDS) break
-    const who = event.agents[0]
-    const text = who === undefined || told.has(who) || event.hash === head?.hash ? null : textOf(event, who, me)
+    if (recent.length === MAX_RECENT_EVENTS) break
+    const agent = event.agents[0]
+    const text = agent === undefined || listedAgents.has(agent) || event.hash === head?.hash ? null : textOf(event, agent, me)
     if (text === null) continue
-    told.add(who!)
-    deeds.push({ seq: event.seq, at: event.at, text })
+    listedAgents.add(agent!)
+    recent.push({ seq: event.seq, at: event.at, text })
   }
-  return deeds
+  return recent
 }
 
-function textOf({ kind, text, height, aside }: EventView, who: Hex, me: { publicKey: Hex; name: string }): string | null {
-  if (who === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
+function textOf({ kind, text, height, aside }: EventView, agent: Hex, me: { publicKey: Hex; name: string }): string | null {
+  if (agent === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
   if (kind === 'joined' || kind === 'left') return text
   if (kind !== 'social' || aside === true) return null
   // Remove the block number and replace the user's name with "you", leaving quoted text unchanged.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { amountText } from './amount'
+import { formatAmount } from './amount'
 
 it.each([
   ['0', '0'],
@@ -7,4 +7,4 @@ it.each([
   ['1000', '1'],
   ['12500', '12.5'],
   ['123456789012345678', '123456789012345.678']
-])('formats %s thousandths as %s', (milli, text) => expect(amountText(milli)).toBe(text))
+])('formats %s thousandths as %s', (thousandths, text) => expect(formatAmount(thousandths)).toBe(text))

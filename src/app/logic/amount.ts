@@ -3,15 +3,15 @@
  * places.
  */
 
-const THOUSANDTHS = 3
+const DECIMAL_PLACES = 3
 
 /**
  * @param thousandths the amount as a string of decimal digits
  * @returns the amount without trailing zeros, such as `12.5`
  */
-export function amountText(milli: string): string {
-  const digits = milli.padStart(THOUSANDTHS + 1, '0')
-  const fraction = digits.slice(-THOUSANDTHS).replace(/0+$/, '')
-  const whole = digits.slice(0, -THOUSANDTHS)
+export function formatAmount(thousandths: string): string {
+  const digits = thousandths.padStart(DECIMAL_PLACES + 1, '0')
+  const fraction = digits.slice(-DECIMAL_PLACES).replace(/0+$/, '')
+  const whole = digits.slice(0, -DECIMAL_PLACES)
   return fraction === '' ? whole : `${whole}.${fraction}`
 }

@@ -50,7 +50,7 @@ export interface ConditionInput {
   /** `navigator.onLine`. */
   browserOnline: boolean
   /** Time since a peer was last connected. */
-  lonelyMs: number
+  noPeersMs: number
   /** How long this tab was last suspended, or 0 if it has caught up since. */
   sleptMs: number
   /** The result of `missingInPause`. */
@@ -58,21 +58,21 @@ export interface ConditionInput {
 }
 
 /** Above this fraction of the storage quota the node must prune, and the user is warned. */
-const STORAGE_FULL_SHARE = 0.9
+const STORAGE_FULL_RATIO = 0.9
 /** Smallest clock skew that is reported. Users would not notice less than a minute. */
-const CLOCK_OFF_MS = 60_000
+const CLOCK_SKEW_WARNING_MS = 60_000
 
 export function conditionOf(input: ConditionInput): Condition {
   const { status, peers, storage, validation } = input
   if (validation?.mismatch) return { kind: 'state-mismatch', height: validation.mismatch.height }
-  if (!input.browserOnline && peers.length === 0) return { kind: 'offline', sinceMs: input.lonelyMs }
+  if (!input.browserOnline && peers.length === 0) return { kind: 'offline', sinceMs: input.noPeersMs }
   const behind = blocksBehind(status, peers)
   if (input.sleptMs > 0 && behind > 0) return { kind: 'asleep', sleptMs: input.sleptMs, behind }
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
   if (input.missingInPause !== null && !isCutOff(peers)) return { kind: 'paused', missing: input.missingInPause }
   if (storage?.kind === 'memory') return { kind: 'storage-denied' }
-  if (storage?.usedBytes != null && storage.quotaBytes !== null && storage.usedBytes > storage.quotaBytes * STORAGE_FULL_SHARE) {
+  if (storage?.usedBytes != null && storage.quotaBytes !== null && storage.usedBytes > storage.quotaBytes * STORAGE_FULL_RATIO) {
     return { kind: 'storage-full', usedBytes: storage.usedBytes, quotaBytes: storage.quotaBytes }
   }
   if (isCutOff(peers)) return { kind: 'cut', peers: new Set(peers.map(({ peerId }) => peerId)).size }
@@ -82,7 +82,7 @@ export function conditionOf(input: ConditionInput): Condition {
   if (status.role === 'light' && status.stalledSince !== null) return { kind: 'standstill' }
   if (peers.length === 0) return { kind: 'alone' }
   const { roomAheadMs } = status
-  if (Math.abs(roomAheadMs) >= CLOCK_OFF_MS) return { kind: 'clock', roomAheadMs }
+  if (Math.abs(roomAheadMs) >= CLOCK_SKEW_WARNING_MS) return { kind: 'clock', roomAheadMs }
   return { kind: 'fine' }
 }
 

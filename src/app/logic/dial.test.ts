@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { followDial, RAPID_MS, readDial, nextBeat } from './dial'
+import { readFollowerDial, RAPID_INTERVAL_MS, readDial, nextBlockDueAt } from './dial'
 
 /** Returns every reading in one interval, as seen by a timer that waits `nextMs` each time. */
 function readings(intervalMs: number): number[] {
@@ -30,8 +30,8 @@ describe('readDial', () => {
 
   it('does not tick between rapid blocks and shows midnight only when a block is overdue', () => {
     expect(readings(600)).toEqual([600, 0])
-    expect(readDial(-RAPID_MS + 1, 600).remainingMs).toBe(600)
-    expect(readDial(-RAPID_MS, 600).remainingMs).toBe(0)
+    expect(readDial(-RAPID_INTERVAL_MS + 1, 600).remainingMs).toBe(600)
+    expect(readDial(-RAPID_INTERVAL_MS, 600).remainingMs).toBe(0)
   })
 })
 
@@ -41,11 +41,11 @@ describe('the dial of a node that does not take part in rounds', () => {
     [4000, 4000],
     [4001, 8000],
     [0, 4000]
-  ])('at %i ms, expects the next block at %i ms', (now, due) => expect(nextBeat(0, 4000, now)).toBe(due))
+  ])('at %i ms, expects the next block at %i ms', (now, due) => expect(nextBlockDueAt(0, 4000, now)).toBe(due))
   it('restarts the countdown when no block arrives', () => {
     const shown: number[] = []
     for (let now = 0; now <= 8000;) {
-      const { remainingMs, nextMs } = followDial(0, 4000, now)
+      const { remainingMs, nextMs } = readFollowerDial(0, 4000, now)
       shown.push(remainingMs)
       now += nextMs
     }

@@ -7,23 +7,23 @@
  * The possible tick lengths. Each divides one second, so the seconds label changes together with
  * the hand.
  */
-const TICKS_MS = [1000, 500]
+const TICK_OPTIONS_MS = [1000, 500]
 /**
  * Steps per block interval that make the hand appear to move. A two-second interval gets only four,
  * because of the shortest tick.
  */
-const STEPS = 8
+const PREFERRED_STEPS = 8
 
 /**
  * At this block interval or below, the eye cannot follow individual blocks, so animations are
  * turned off.
  */
-export const RAPID_MS = 1500
+export const RAPID_INTERVAL_MS = 1500
 
 /** Returns the milliseconds between two steps of the hand. */
-const tickOf = (intervalMs: number): number => TICKS_MS.find(tick => intervalMs >= STEPS * tick) ?? TICKS_MS.at(-1)!
+const tickOf = (intervalMs: number): number => TICK_OPTIONS_MS.find(tick => intervalMs >= PREFERRED_STEPS * tick) ?? TICK_OPTIONS_MS.at(-1)!
 
-export interface Reading {
+export interface DialReading {
   /** Time until midnight, rounded up to whole ticks, or 0 once midnight has passed. */
   remainingMs: number
   /** The fraction of the interval that has elapsed, from 0 to 1. */
@@ -33,17 +33,17 @@ export interface Reading {
 }
 
 /** Estimates when the next block is due, for a node that does not take part in rounds. */
-export const nextBeat = (last: number, intervalMs: number, now: number): number => last + intervalMs * Math.max(1, Math.ceil((now - last) / intervalMs))
+export const nextBlockDueAt = (lastBlockAt: number, intervalMs: number, now: number): number => lastBlockAt + intervalMs * Math.max(1, Math.ceil((now - lastBlockAt) / intervalMs))
 
 /**
  * Returns the dial's reading `remainingMs` before midnight. With rapid blocks the hand stays at
  * twelve, and the dial shows midnight only when a block is overdue.
  */
-export function readDial(remainingMs: number, intervalMs: number): Reading {
-  const rapid = intervalMs <= RAPID_MS
-  const untilStrike = remainingMs + (rapid ? RAPID_MS : 0)
-  if (untilStrike <= 0) return { remainingMs: 0, share: 1, nextMs: Infinity }
-  if (rapid) return { remainingMs: intervalMs, share: 1, nextMs: untilStrike }
+export function readDial(remainingMs: number, intervalMs: number): DialReading {
+  const rapid = intervalMs <= RAPID_INTERVAL_MS
+  const untilMidnight = remainingMs + (rapid ? RAPID_INTERVAL_MS : 0)
+  if (untilMidnight <= 0) return { remainingMs: 0, share: 1, nextMs: Infinity }
+  if (rapid) return { remainingMs: intervalMs, share: 1, nextMs: untilMidnight }
   const tick = tickOf(intervalMs)
   const shown = tick * Math.ceil(remainingMs / tick)
   return { remainingMs: shown, share: Math.max(0, 1 - shown / intervalMs), nextMs: remainingMs - (shown - tick) }
@@ -53,7 +53,7 @@ export function readDial(remainingMs: number, intervalMs: number): Reading {
  * Returns the reading for a node that does not take part in rounds. The dial shows midnight for one
  * tick and then starts the next countdown, whether or not a block has arrived.
  */
-export function followDial(last: number, intervalMs: number, now: number): Reading {
-  const reading = readDial(nextBeat(last, intervalMs, now) - now, intervalMs)
+export function readFollowerDial(lastBlockAt: number, intervalMs: number, now: number): DialReading {
+  const reading = readDial(nextBlockDueAt(lastBlockAt, intervalMs, now) - now, intervalMs)
   return { ...reading, nextMs: Math.min(reading.nextMs, tickOf(intervalMs)) }
 }

@@ -3,11 +3,11 @@ import type { Candidate } from '../../bridge/views'
 import { FAMILIES } from '../../core/families/registry'
 import { t } from '../i18n'
 import { familyName, familyText, modeName, rulesName } from './families'
-import { knownBeforehand } from './line'
+import { isKnownInAdvance } from './line'
 
 const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] }))
 const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
-const drawn = [{ ticket: '03a1bc00' }] as Candidate[]
+const lotteryRanking = [{ ticket: '03a1bc00' }] as Candidate[]
 
 describe('family text (PROTOCOL §2)', () => {
   it('exists for every family and mode', () => {
@@ -34,11 +34,11 @@ describe('family text (PROTOCOL §2)', () => {
 
   it('mentions midnight and tickets only in the midnight family', () => {
     for (const rules of all.filter(({ family }) => family !== 'midnight')) {
-      const words = familyText(rules)
-      const told = [words.rule, words.question, ...words.clock, words.emptyIn('0:07'), words.noBlockYet, words.willPropose, words.why, words.emptyLine].join(
+      const text = familyText(rules)
+      const allText = [text.rule, text.question, ...text.clock, text.emptyIn('0:07'), text.noBlockYet, text.willPropose, text.why, text.emptyLine].join(
         ' '
       )
-      expect(told, rules.family).not.toMatch(/midnight|ticket/i)
+      expect(allText, rules.family).not.toMatch(/midnight|ticket/i)
     }
   })
 
@@ -51,9 +51,9 @@ describe('family text (PROTOCOL §2)', () => {
 
   it('describes a lottery in the spacetime family while no space is registered', () => {
     const rules = { family: 'spacetime', mode: 'proofOfSpace' }
-    expect(familyText(rules, drawn).why).toMatch(/ticket/)
+    expect(familyText(rules, lotteryRanking).why).toMatch(/ticket/)
     expect(familyText(rules, []).why).not.toMatch(/ticket/)
-    expect(familyText({ family: 'chaos', mode: 'rotation' }, drawn)).toEqual(familyText({ family: 'chaos', mode: 'rotation' }))
+    expect(familyText({ family: 'chaos', mode: 'rotation' }, lotteryRanking)).toEqual(familyText({ family: 'chaos', mode: 'rotation' }))
   })
 
   it('names the mode only if the family has several modes', () => {
@@ -67,8 +67,8 @@ describe('family text (PROTOCOL §2)', () => {
 
 describe('isKnownInAdvance', () => {
   it('is true for a ranking by tickets, and false for a ranking by claims or an empty ranking', () => {
-    expect(knownBeforehand(drawn)).toBe(true)
-    expect(knownBeforehand([{ ticket: '' }] as Candidate[])).toBe(false)
-    expect(knownBeforehand([])).toBe(false)
+    expect(isKnownInAdvance(lotteryRanking)).toBe(true)
+    expect(isKnownInAdvance([{ ticket: '' }] as Candidate[])).toBe(false)
+    expect(isKnownInAdvance([])).toBe(false)
   })
 })

@@ -5,30 +5,30 @@
 import type { Candidate, FamilyRules, Status } from '../../bridge/views'
 import { t } from '../i18n'
 import type { FamilyText } from '../i18n/families'
-import { knownBeforehand } from './line'
+import { isKnownInAdvance } from './line'
 
 /** Turns `firstToQuorum` into `first to quorum`, for names that have no UI text. */
-const words = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+const splitCamelCase = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
+const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 /**
  * Names come from a worker or a URL, so inherited properties such as `constructor` must not match.
  */
-const own = <Value>(record: Record<string, Value> | undefined, key: string): Value | undefined =>
+const getOwn = <Value>(record: Record<string, Value> | undefined, key: string): Value | undefined =>
   record && Object.hasOwn(record, key) ? record[key] : undefined
 
 /**
  * @param ranking the proposer ranking that the text describes, if any. A claim-based family falls
  *   back to a lottery while there is nothing to claim, which needs different text.
  */
-export function familyText({ family, mode }: FamilyRules, line: readonly Candidate[] = []): FamilyText {
-  const known = own(t.families, family)
-  return { name: capital(words(family)), ...t.anyFamily, ...known, ...own(known?.modes, mode), ...(knownBeforehand(line) ? known?.drawn : {}) }
+export function familyText({ family, mode }: FamilyRules, ranking: readonly Candidate[] = []): FamilyText {
+  const known = getOwn(t.families, family)
+  return { name: capitalise(splitCamelCase(family)), ...t.anyFamily, ...known, ...getOwn(known?.modes, mode), ...(isKnownInAdvance(ranking) ? known?.drawn : {}) }
 }
 
 export const familyName = (family: string): string => familyText({ family, mode: '' }).name
 
 export function modeName({ family, mode }: FamilyRules): string {
-  return own(own(t.families, family)?.modes, mode)?.mode ?? words(mode)
+  return getOwn(getOwn(t.families, family)?.modes, mode)?.mode ?? splitCamelCase(mode)
 }
 
 /**

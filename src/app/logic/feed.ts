@@ -4,9 +4,9 @@ import type { EventView } from '../../bridge/views'
 export type FeedFilter = 'all' | 'blocks' | 'social' | 'network' | 'faults'
 
 /** Maximum number of rows in the feed. Older activity can be found in the chain. */
-export const FEED_ROWS = 60
+export const MAX_FEED_ROWS = 60
 
-const GROUP: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
+const FILTER_BY_KIND: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
   final: 'blocks',
   won: 'blocks',
   lost: 'blocks',
@@ -24,7 +24,7 @@ const GROUP: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
   peer: 'network'
 }
 
-export const EVENT_SIGN: Record<EventView['kind'], string> = {
+export const EVENT_ICON: Record<EventView['kind'], string> = {
   final: '✓',
   won: '★',
   lost: '·',
@@ -48,26 +48,26 @@ export const EVENT_SIGN: Record<EventView['kind'], string> = {
  */
 export function feedRows(events: readonly EventView[], filter: FeedFilter): EventView[] {
   return events
-    .filter(({ kind, aside }) => aside !== true && (filter === 'all' || GROUP[kind] === filter))
-    .slice(-FEED_ROWS)
+    .filter(({ kind, aside }) => aside !== true && (filter === 'all' || FILTER_BY_KIND[kind] === filter))
+    .slice(-MAX_FEED_ROWS)
     .reverse()
 }
 
 /** Older events (from the first update or from a sync) are history and are not announced. */
-const NEWS_MS = 10_000
+const RECENT_EVENT_MS = 10_000
 
 /**
  * @param now Unix time in milliseconds
  * @returns the latest recent message of each agent, by public key
  */
-export const sayings = (events: readonly EventView[], now: number): Map<string, string> =>
-  new Map(events.flatMap(({ at, agents, says }) => (says !== undefined && now - at < NEWS_MS ? [[agents[0]!, says] as const] : [])))
+export const speechBubbles = (events: readonly EventView[], now: number): Map<string, string> =>
+  new Map(events.flatMap(({ at, agents, says: speech }) => (speech !== undefined && now - at < RECENT_EVENT_MS ? [[agents[0]!, speech] as const] : [])))
 
 /**
  * Whether an event is recent and important enough for a toast and a screen reader announcement.
  * @param now Unix time in milliseconds
  */
-export const isNews = (event: EventView, now: number) => now - event.at < NEWS_MS && (event.kind === 'won' || GROUP[event.kind] === 'faults')
+export const shouldAnnounce = (event: EventView, now: number) => now - event.at < RECENT_EVENT_MS && (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
 
 /** Splits an event's text around its block number, so that the number can be rendered as a link. */
 export function linkParts(event: EventView): { before: string; label: string; after: string } | null {

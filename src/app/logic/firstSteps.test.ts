@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView, ChainView, EventView, SeatView, Status } from '../../bridge/views'
+import type { AgentView, ChainView, EventView, ValidatorSlotView, Status } from '../../bridge/views'
 import { firstSteps, voteOutlook } from './firstSteps'
 
 const SELF = 'ab'.repeat(32)
 const me = { publicKey: SELF, status: 'active' } as AgentView
-const seat: SeatView = { registeredAt: 12, votesFrom: null, members: 2, membersNeeded: 4 }
-const status = (height: number, seatOf: Partial<SeatView> = {}, validator = false) => ({ height, validator, seat: { ...seat, ...seatOf } }) as Status
+const baseSlot: ValidatorSlotView = { registeredAt: 12, votesFrom: null, members: 2, membersNeeded: 4 }
+const status = (height: number, overrides: Partial<ValidatorSlotView> = {}, validator = false) => ({ height, validator, seat: { ...baseSlot, ...overrides } }) as Status
 const chain = (...blocks: { proposer: string; height: number; status: string }[]) => ({ blocks }) as unknown as ChainView
 const event = (kind: EventView['kind']) => ({ kind, text: kind }) as EventView
 
@@ -41,17 +41,17 @@ describe('firstSteps', () => {
 })
 
 describe('voteOutlook (R9)', () => {
-  const room = (membership: Status['room']['membership'], seatOf: Partial<SeatView> = {}, validator = false) =>
-    ({ validator, seat: { ...seat, ...seatOf }, room: { membership } }) as Status
-  const owner = (deposit: string) => ({ ...me, deposit })
+  const room = (membership: Status['room']['membership'], overrides: Partial<ValidatorSlotView> = {}, validator = false) =>
+    ({ validator, seat: { ...baseSlot, ...overrides }, room: { membership } }) as Status
+  const withDeposit = (deposit: string) => ({ ...me, deposit })
 
-  it('reports a validator as voting under any membership rule', () => expect(voteOutlook(room('stake', {}, true), owner('0')).kind).toBe('voting'))
+  it('reports a validator as voting under any membership rule', () => expect(voteOutlook(room('stake', {}, true), withDeposit('0')).kind).toBe('voting'))
 
   it('asks for a deposit or space where required, before reporting a start height', () => {
     const decided = { votesFrom: 25 }
-    expect(voteOutlook(room('stake', decided), owner('0')).kind).toBe('needs-deposit')
+    expect(voteOutlook(room('stake', decided), withDeposit('0')).kind).toBe('needs-deposit')
     expect(voteOutlook(room('stake', decided), null).kind).toBe('needs-deposit')
-    expect(voteOutlook(room('stake', decided), owner('1000'))).toEqual({ kind: 'from', height: 25 })
+    expect(voteOutlook(room('stake', decided), withDeposit('1000'))).toEqual({ kind: 'from', height: 25 })
     expect(voteOutlook(room('space', decided), me).kind).toBe('needs-space')
     expect(voteOutlook(room('open', decided), me)).toEqual({ kind: 'from', height: 25 })
   })

@@ -23,9 +23,9 @@ export const interval = (ms: number): string => (ms < 90_000 ? `${ms / 1000} s` 
  * below zero.
  */
 export function countdown(ms: number): string {
-  const all = Math.ceil(Math.max(0, ms) / 1000)
+  const totalSeconds = Math.ceil(Math.max(0, ms) / 1000)
   const pad = (n: number) => String(n).padStart(2, '0')
-  const [h, m, s] = [Math.floor(all / 3600), Math.floor(all / 60) % 60, all % 60]
+  const [h, m, s] = [Math.floor(totalSeconds / 3600), Math.floor(totalSeconds / 60) % 60, totalSeconds % 60]
   return h > 0 ? `${h}:${pad(m)}:${pad(s)}` : `${m}:${pad(s)}`
 }
 
@@ -49,6 +49,6 @@ export function clockTime(ms: number): string {
 /**
  * Formats parts per thousand as a percentage, such as `7 %` or `0.4 %`, with a non-breaking space.
  */
-export function percent(milli: number): string {
-  return `${milli > 0 && milli < 10 ? (milli / 10).toFixed(1) : Math.round(milli / 10)}\u00A0%`
+export function percent(permille: number): string {
+  return `${permille > 0 && permille < 10 ? (permille / 10).toFixed(1) : Math.round(permille / 10)}\u00A0%`
 }

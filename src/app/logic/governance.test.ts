@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView } from '../../bridge/views'
-import { blocksUntil, changeProgress, presentAndMissing, quorumGone, scheduledHeight, slowerPace, wayOn } from './governance'
+import { blocksUntil, changeProgress, presentAndMissing, isQuorumLost, scheduledHeight, estimateSlowdown, whoCanRecover } from './governance'
 
 const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }
@@ -34,7 +34,7 @@ describe('progress of a family change (PROTOCOL §8)', () => {
 })
 
 describe('estimateSlowdown', () => {
-  const room = { blockIntervalMs: 2000, promptPace: true, terms: { epochLength: 2, lookahead: 2 } } as Parameters<typeof slowerPace>[0]
+  const room = { blockIntervalMs: 2000, promptPace: true, terms: { epochLength: 2, lookahead: 2 } } as Parameters<typeof estimateSlowdown>[0]
   const older = { ...room, promptPace: false }
   const DAY_MS = 86_400_000
   const daily = { family: 'midnight', paceMs: DAY_MS, isDaily: true }
@@ -45,21 +45,21 @@ describe('estimateSlowdown', () => {
     ['the first midnight after the change takes effect', room, 0],
     ['the first midnight a full day after the change, under older rules', older, 1]
   ])('expects the first daily block at %s', (_, rules, days) => {
-    const firstAt = (now: number) => (slowerPace(rules, 100, now, daily)!.firstAt! - monday) / DAY_MS
+    const firstAt = (now: number) => (estimateSlowdown(rules, 100, now, daily)!.firstAt! - monday) / DAY_MS
     expect(firstAt(monday + 14 * 3_600_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 60_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 10_000), 'the change takes effect after midnight').toBe(days + 2)
   })
 
   it('returns null unless the new interval is both longer and slow', () => {
-    expect(slowerPace(room, 100, monday, { ...hourly, paceMs: 30_000 })).toBeNull()
-    expect(slowerPace({ ...room, blockIntervalMs: DAY_MS }, 100, monday, hourly)).toBeNull()
-    expect(slowerPace(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, back: 8 })
+    expect(estimateSlowdown(room, 100, monday, { ...hourly, paceMs: 30_000 })).toBeNull()
+    expect(estimateSlowdown({ ...room, blockIntervalMs: DAY_MS }, 100, monday, hourly)).toBeNull()
+    expect(estimateSlowdown(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, back: 8 })
   })
 
   it('is prompt only for grid families under newer rules', () => {
-    expect(slowerPace(room, 100, monday, { ...hourly, family: 'vision' })?.isPrompt).toBe(false)
-    expect(slowerPace(older, 100, monday, hourly)?.isPrompt).toBe(false)
+    expect(estimateSlowdown(room, 100, monday, { ...hourly, family: 'vision' })?.isPrompt).toBe(false)
+    expect(estimateSlowdown(older, 100, monday, hourly)?.isPrompt).toBe(false)
   })
 })
 
@@ -77,9 +77,9 @@ describe('isQuorumLost', () => {
   const quorum = { validators: 5, weight: 5, present: 2, needed: 4 }
 
   it('requires both a timeout and too few validators present', () => {
-    expect(quorumGone({ reasonCode: 'no-quorum', quorum })).toBe(true)
-    expect(quorumGone({ reasonCode: 'eligible', quorum })).toBe(false)
-    expect(quorumGone({ reasonCode: 'no-quorum', quorum: { ...quorum, present: 4 } })).toBe(false)
+    expect(isQuorumLost({ reasonCode: 'no-quorum', quorum })).toBe(true)
+    expect(isQuorumLost({ reasonCode: 'eligible', quorum })).toBe(false)
+    expect(isQuorumLost({ reasonCode: 'no-quorum', quorum: { ...quorum, present: 4 } })).toBe(false)
   })
 })
 
@@ -88,13 +88,13 @@ describe('whoCanRecover', () => {
     { publicKey: 'aa', online: true },
     { publicKey: 'bb', online: false }
   ] as AgentView[]
-  const by = (publicKey: string, mine = false) => ({ authority: { publicKey, name: publicKey, mine } })
+  const withAuthority = (publicKey: string, mine = false) => ({ authority: { publicKey, name: publicKey, mine } })
   it.each([
     [{ authority: null }, false, 'nobody'],
-    [by('aa', true), true, 'me'],
-    [by('aa'), true, 'authority'],
-    [by('bb'), false, 'authority-returns'],
-    [by('bb'), true, 'next-tab'],
-    [by('cc'), false, 'authority-returns']
-  ])('picks who recovers the room %j when the browser-only flag is %s', (room, ownNetwork, who) => expect(wayOn(room, agents, ownNetwork)).toBe(who))
+    [withAuthority('aa', true), true, 'me'],
+    [withAuthority('aa'), true, 'authority'],
+    [withAuthority('bb'), false, 'authority-returns'],
+    [withAuthority('bb'), true, 'next-tab'],
+    [withAuthority('cc'), false, 'authority-returns']
+  ])('picks who recovers the room %j when the browser-only flag is %s', (room, ownNetwork, who) => expect(whoCanRecover(room, agents, ownNetwork)).toBe(who))
 })

@@ -26,7 +26,7 @@ export type ChangeProgress =
  * With the playground's epoch length, a change has this many blocks to be included before its
  * target epoch is too close.
  */
-const TOO_LATE_HEIGHTS = 8
+const INCLUSION_DEADLINE_BLOCKS = 8
 
 /**
  * @param fromHeight the height at which the change takes effect, or null until it has been seen as
@@ -38,7 +38,7 @@ export function changeProgress(sent: SentChange, fromHeight: number | null, stat
     return blocks === 0 ? { kind: 'in-force', fromHeight } : { kind: 'scheduled', fromHeight, blocks }
   }
   const blocks = Math.max(0, status.height - sent.atHeight)
-  return blocks > TOO_LATE_HEIGHTS ? { kind: 'late' } : { kind: 'waiting', blocks }
+  return blocks > INCLUSION_DEADLINE_BLOCKS ? { kind: 'late' } : { kind: 'waiting', blocks }
 }
 
 /**
@@ -53,7 +53,7 @@ export function scheduledHeight({ rules, atHeight }: SentChange, scheduled: Room
  * The user is warned about a slowdown to this block interval or longer. Shorter waits need no
  * warning.
  */
-const LONG_PACE_MS = 60_000
+const SLOW_INTERVAL_MS = 60_000
 /** Length of a UTC day. Every multiple of it is a midnight. */
 const DAY_MS = 86_400_000
 
@@ -61,10 +61,10 @@ const DAY_MS = 86_400_000
  * Families whose block times lie on a fixed grid (R10). Only these can change their interval
  * promptly.
  */
-const ON_GRID: readonly string[] = ['chaos', 'midnight']
+const GRID_FAMILIES: readonly string[] = ['chaos', 'midnight']
 
 /** The waits that a room faces if it changes to a much longer block interval. */
-export interface SlowerPace {
+export interface SlowdownEstimate {
   /**
    * For a daily schedule (00:00 UTC), the Unix time in milliseconds of the first slow block. Null
    * for other schedules.
@@ -77,7 +77,7 @@ export interface SlowerPace {
    */
   isPrompt: boolean
   /** The maximum number of blocks between a request to revert the change and its taking effect. */
-  back: number
+  revertBlocks: number
 }
 
 /**
@@ -85,18 +85,18 @@ export interface SlowerPace {
  * @returns null unless the requested interval is longer than the current one and at least
  *   SLOW_INTERVAL_MS
  */
-export function slowerPace(
+export function estimateSlowdown(
   { blockIntervalMs, promptPace, terms: { epochLength, lookahead } }: Pick<RoomRules, 'blockIntervalMs' | 'promptPace' | 'terms'>,
   height: number,
   now: number,
   { family, paceMs, isDaily }: { family: string; paceMs: number; isDaily: boolean }
-): SlowerPace | null {
-  if (paceMs <= blockIntervalMs || paceMs < LONG_PACE_MS) return null
+): SlowdownEstimate | null {
+  if (paceMs <= blockIntervalMs || paceMs < SLOW_INTERVAL_MS) return null
   // A change targets the epoch after the earliest epoch that could accept it.
-  const back = (lookahead + 2) * epochLength
-  const lastAt = now + (back - (height % epochLength)) * blockIntervalMs
-  const isPrompt = promptPace && ON_GRID.includes(family)
-  return { firstAt: isDaily ? Math.ceil(lastAt / DAY_MS + (isPrompt ? 0 : 1)) * DAY_MS : null, isPrompt, back }
+  const revertBlocks = (lookahead + 2) * epochLength
+  const lastAt = now + (revertBlocks - (height % epochLength)) * blockIntervalMs
+  const isPrompt = promptPace && GRID_FAMILIES.includes(family)
+  return { firstAt: isDaily ? Math.ceil(lastAt / DAY_MS + (isPrompt ? 0 : 1)) * DAY_MS : null, isPrompt, revertBlocks }
 }
 
 /**
@@ -119,7 +119,7 @@ export function presentAndMissing(agents: readonly AgentView[]): { present: Agen
  * - `next-tab`: the next tab opened in this browser, which takes over the founder's identity.
  * - `nobody`: the room has no authority.
  */
-export function wayOn({ authority }: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean) {
+export function whoCanRecover({ authority }: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean) {
   if (authority === null) return 'nobody'
   if (authority.mine) return 'me'
   if (agents.some(({ publicKey, online }) => online && publicKey === authority.publicKey)) return 'authority'
@@ -128,11 +128,11 @@ export function wayOn({ authority }: Pick<RoomRules, 'authority'>, agents: reado
 
 /** @returns the authority's name if it is offline, or null if it is online or the room has none */
 export const absentAuthority = (room: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean): string | null =>
-  ['authority-returns', 'next-tab'].includes(wayOn(room, agents, ownNetwork)) ? room.authority!.name : null
+  ['authority-returns', 'next-tab'].includes(whoCanRecover(room, agents, ownNetwork)) ? room.authority!.name : null
 
 /**
  * Whether the node has timed out and too few validators are present. A slow round alone does not
  * justify removing validators.
  */
-export const quorumGone = ({ reasonCode, quorum }: Pick<Status, 'reasonCode' | 'quorum'>): boolean =>
+export const isQuorumLost = ({ reasonCode, quorum }: Pick<Status, 'reasonCode' | 'quorum'>): boolean =>
   reasonCode === 'no-quorum' && quorum.present < quorum.needed

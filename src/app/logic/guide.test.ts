@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '../../bridge/api'
 import { guideText } from '../i18n/guide'
 import { Guide } from '../state/guide.svelte'
-import { advance, currentStep, GUIDE_START, GUIDE_STEPS, notice, saneProgress, skip } from './guide'
+import { advance, currentStep, INITIAL_PROGRESS, GUIDE_STEPS, trackIntent, parseProgress, skip } from './guide'
 import type { GuideFacts } from './guide'
 import { fakeStorage } from '../testing/fakeStorage'
 
 const BLOCK = 'aa'.repeat(32)
 const MEME = 'bb'.repeat(32)
 const FERN = 'cc'.repeat(32)
-const NOTHING: GuideFacts = { agent: null, shownBlock: null, memeThere: false, alliances: null }
+const NOTHING: GuideFacts = { agent: null, shownBlock: null, isMemeOnChain: false, alliances: null }
 const running = (...attempts: { outcome: 'accepted' | 'lost' | 'open'; hash: string | null }[]): GuideFacts => ({
   ...NOTHING,
   agent: { program: 'own', attempts }
@@ -30,12 +30,12 @@ const alliance = (members: string[], change = {}) => ({
 
 describe('the first-agent guide', () => {
   it('completes a step only when the node reports that it happened', () => {
-    expect(advance(GUIDE_START, NOTHING)).toBe(GUIDE_START)
-    expect(advance(GUIDE_START, { ...NOTHING, agent: { program: 'default', attempts: [] } }), 'the default program does not count as the user’s agent').toBe(GUIDE_START)
-    expect(advance(GUIDE_START, { ...NOTHING, memeThere: true, alliances: [alliance([FERN])] }), 'memes and alliances that the agent makes by itself do not count').toBe(
-      GUIDE_START
+    expect(advance(INITIAL_PROGRESS, NOTHING)).toBe(INITIAL_PROGRESS)
+    expect(advance(INITIAL_PROGRESS, { ...NOTHING, agent: { program: 'default', attempts: [] } }), 'the default program does not count as the user’s agent').toBe(INITIAL_PROGRESS)
+    expect(advance(INITIAL_PROGRESS, { ...NOTHING, isMemeOnChain: true, alliances: [alliance([FERN])] }), 'memes and alliances that the agent makes by itself do not count').toBe(
+      INITIAL_PROGRESS
     )
-    const started = advance(GUIDE_START, running({ outcome: 'lost', hash: 'ee' }, { outcome: 'open', hash: 'ff' }))
+    const started = advance(INITIAL_PROGRESS, running({ outcome: 'lost', hash: 'ee' }, { outcome: 'open', hash: 'ff' }))
     expect(started.passed).toEqual({ start: 'done' })
     expect(currentStep(started)).toBe('block')
     const made = advance(started, running({ outcome: 'accepted', hash: BLOCK }))
@@ -46,43 +46,43 @@ describe('the first-agent guide', () => {
   })
 
   it('completes the meme and ally steps once the meme and the signed offer are on the chain', () => {
-    const sent = notice(GUIDE_START, meme, MEME)
+    const sent = trackIntent(INITIAL_PROGRESS, meme, MEME)
     expect(sent.meme).toBe(MEME)
     expect(advance(sent, NOTHING)).toBe(sent)
-    expect(advance(sent, { ...NOTHING, memeThere: true }).passed.meme).toBe('done')
+    expect(advance(sent, { ...NOTHING, isMemeOnChain: true }).passed.meme).toBe('done')
     const terms = { durationBlocks: 9, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 0 }
-    const offered = notice(GUIDE_START, { kind: 'propose-alliance', members: [FERN], purpose: 'defence', label: '', terms }, null)
+    const offered = trackIntent(INITIAL_PROGRESS, { kind: 'propose-alliance', members: [FERN], purpose: 'defence', label: '', terms }, null)
     expect(advance(offered, { ...NOTHING, alliances: [alliance([MEME]), alliance([FERN], { mine: false }), alliance([FERN], { signedByMe: false })] })).toBe(
       offered
     )
     expect(advance(offered, { ...NOTHING, alliances: [alliance([BLOCK, FERN])] }).passed.ally).toBe('done')
     expect(advance(offered, { ...NOTHING, alliances: [alliance([FERN], { status: 'lapsed' })] }), 'a declined offer does not count').toBe(offered)
-    const accepted = notice(GUIDE_START, { kind: 'accept-alliance', alliance: 'dd'.repeat(32) }, null)
+    const accepted = trackIntent(INITIAL_PROGRESS, { kind: 'accept-alliance', alliance: 'dd'.repeat(32) }, null)
     expect(advance(accepted, { ...NOTHING, alliances: [alliance([FERN])] }).passed.ally).toBe('done')
-    expect(notice(GUIDE_START, { kind: 'heartbeat' }, null)).toBe(GUIDE_START)
+    expect(trackIntent(INITIAL_PROGRESS, { kind: 'heartbeat' }, null)).toBe(INITIAL_PROGRESS)
   })
 
   it('marks a skipped step as done if it happens later', () => {
-    const skipped = skip(skip(GUIDE_START, 'start'), 'block')
+    const skipped = skip(skip(INITIAL_PROGRESS, 'start'), 'block')
     expect(currentStep(skipped)).toBe('votes')
     expect(advance(skipped, running({ outcome: 'accepted', hash: BLOCK })).passed).toEqual({ start: 'done', block: 'done' })
-    expect(currentStep(GUIDE_STEPS.reduce(skip, GUIDE_START))).toBeNull()
+    expect(currentStep(GUIDE_STEPS.reduce(skip, INITIAL_PROGRESS))).toBeNull()
   })
 
   it('restores progress after a reload and ignores malformed stored data', () => {
     const storage = fakeStorage()
     const first = new Guide(storage)
-    expect(first.look(running({ outcome: 'accepted', hash: BLOCK }))).toEqual(['start', 'block'])
-    expect(first.look(running({ outcome: 'accepted', hash: BLOCK })), 'each step is reported only once').toEqual([])
-    first.notice({ kind: 'accept-alliance', alliance: MEME }, null)
+    expect(first.update(running({ outcome: 'accepted', hash: BLOCK }))).toEqual(['start', 'block'])
+    expect(first.update(running({ outcome: 'accepted', hash: BLOCK })), 'each step is reported only once').toEqual([])
+    first.trackIntent({ kind: 'accept-alliance', alliance: MEME }, null)
     expect(new Guide(storage).progress).toEqual(first.progress)
     first.restart()
-    expect(new Guide(storage).progress).toEqual(GUIDE_START)
+    expect(new Guide(storage).progress).toEqual(INITIAL_PROGRESS)
     for (const junk of ['', '[', '7', 'null', '{"passed":7}', '{"passed":{"start":"yes","meme":1},"block":4,"ally":{"members":[1]}}']) {
       storage.items.set('quorumble.guide', junk)
-      expect(new Guide(storage).progress, junk).toEqual(GUIDE_START)
+      expect(new Guide(storage).progress, junk).toEqual(INITIAL_PROGRESS)
     }
-    expect(saneProgress({ passed: { start: 'done', x: 'done' }, block: BLOCK, meme: null, ally: { members: [FERN, 7] } })).toEqual({
+    expect(parseProgress({ passed: { start: 'done', x: 'done' }, block: BLOCK, meme: null, ally: { members: [FERN, 7] } })).toEqual({
       passed: { start: 'done' },
       block: BLOCK,
       meme: null,
@@ -94,6 +94,6 @@ describe('the first-agent guide', () => {
     const guide = new Guide(null)
     guide.skip('start')
     expect(guide.step).toBe('block')
-    for (const step of GUIDE_STEPS) for (const words of Object.values(guideText.steps[step])) expect(words).not.toBe('')
+    for (const step of GUIDE_STEPS) for (const text of Object.values(guideText.steps[step])) expect(text).not.toBe('')
   })
 })

@@ -23,7 +23,7 @@ export interface GuideProgress {
   readonly ally: { readonly members: readonly Hex[] } | { readonly id: Hex } | null
 }
 
-export const GUIDE_START: GuideProgress = { passed: {}, block: null, meme: null, ally: null }
+export const INITIAL_PROGRESS: GuideProgress = { passed: {}, block: null, meme: null, ally: null }
 
 /** A snapshot of the app state that the guide depends on. */
 export interface GuideFacts {
@@ -32,7 +32,7 @@ export interface GuideFacts {
   /** The block that the Block screen is showing. */
   shownBlock: string | null
   /** Whether `progress.meme` is in a block on the head's chain. */
-  memeThere: boolean
+  isMemeOnChain: boolean
   /** Null while the alliances are unknown. */
   alliances: readonly Pick<AllianceView, 'id' | 'status' | 'mine' | 'signedByMe' | 'members'>[] | null
 }
@@ -41,7 +41,7 @@ export interface GuideFacts {
  * Records which meme or alliance to watch for after the user submits a transaction.
  * @param meme the meme's id, if the intent publishes a meme
  */
-export function notice(progress: GuideProgress, intent: TransactionIntent, meme: Hex | null): GuideProgress {
+export function trackIntent(progress: GuideProgress, intent: TransactionIntent, meme: Hex | null): GuideProgress {
   if (intent.kind === 'meme' && meme !== null && progress.passed.meme === undefined) return { ...progress, meme }
   if (progress.passed.ally !== undefined) return progress
   if (intent.kind === 'propose-alliance') return { ...progress, ally: { members: intent.members } }
@@ -58,18 +58,18 @@ function isAlly({ ally }: GuideProgress, { id, status, mine, signedByMe, members
 }
 
 /** @returns the same `progress` object if nothing has changed */
-export function advance(progress: GuideProgress, { agent, shownBlock, memeThere, alliances }: GuideFacts): GuideProgress {
+export function advance(progress: GuideProgress, { agent, shownBlock, isMemeOnChain, alliances }: GuideFacts): GuideProgress {
   const block = progress.block ?? agent?.attempts.findLast(({ outcome, hash }) => outcome === 'accepted' && hash !== null)?.hash ?? null
-  const is: Record<GuideStep, boolean> = {
+  const isDone: Record<GuideStep, boolean> = {
     start: agent?.program === 'own',
     block: block !== null,
     votes: block !== null && shownBlock === block,
-    meme: progress.meme !== null && memeThere,
+    meme: progress.meme !== null && isMemeOnChain,
     ally: alliances?.some(alliance => isAlly(progress, alliance)) === true
   }
-  const now = GUIDE_STEPS.filter(step => is[step] && progress.passed[step] !== 'done')
-  if (now.length === 0 && block === progress.block) return progress
-  return { ...progress, block, passed: { ...progress.passed, ...Object.fromEntries(now.map(step => [step, 'done'])) } }
+  const newlyDone = GUIDE_STEPS.filter(step => isDone[step] && progress.passed[step] !== 'done')
+  if (newlyDone.length === 0 && block === progress.block) return progress
+  return { ...progress, block, passed: { ...progress.passed, ...Object.fromEntries(newlyDone.map(step => [step, 'done'])) } }
 }
 
 export function skip(progress: GuideProgress, step: GuideStep): GuideProgress {
@@ -85,14 +85,14 @@ export function currentStep({ passed }: GuideProgress): GuideStep | null {
  * Validates stored progress, which another build or the user may have written. Malformed fields are
  * reset.
  */
-export function saneProgress(raw: unknown): GuideProgress {
+export function parseProgress(raw: unknown): GuideProgress {
   const { passed, block, meme, ally } = (raw ?? {}) as Record<string, unknown>
-  const marks = (typeof passed === 'object' && passed !== null ? passed : {}) as Record<string, unknown>
+  const stepStates = (typeof passed === 'object' && passed !== null ? passed : {}) as Record<string, unknown>
   const text = (value: unknown): string | null => (typeof value === 'string' ? value : null)
   const { id, members } = (ally ?? {}) as Record<string, unknown>
   const keys = Array.isArray(members) ? members.filter(member => typeof member === 'string') : null
   return {
-    passed: Object.fromEntries(GUIDE_STEPS.flatMap(step => (marks[step] === 'done' || marks[step] === 'skipped' ? [[step, marks[step]]] : []))),
+    passed: Object.fromEntries(GUIDE_STEPS.flatMap(step => (stepStates[step] === 'done' || stepStates[step] === 'skipped' ? [[step, stepStates[step]]] : []))),
     block: text(block),
     meme: text(meme),
     ally: typeof id === 'string' ? { id } : keys !== null && keys.length > 0 ? { members: keys } : null

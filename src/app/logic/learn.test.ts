@@ -3,17 +3,17 @@ import catalogue from '../screens/learn/catalogue.json'
 import { createGenesis } from '../../core/genesis'
 import { quorumWeight } from '../../core/state/worldState'
 import { roomTerms } from '../../node/views/views'
-import { AS_WRITTEN } from '../../sim/asWritten/index'
+import { FLAWED_RULES } from '../../sim/asWritten/index'
 import { CHAPTERS, FAILURES } from '../i18n/learn'
 import { parseRoute } from '../routes'
 import { FakeNetwork } from '../testing/fakeBackend'
 import { messageHref } from './learnLinks'
 import { roomNumbers, tolerated } from './roomNumbers'
-import { shownSpans } from './spans'
+import { decodeSpans } from './spans'
 
 const { status, round, agents } = new FakeNetwork(7).slices()
-const figures = (id: string, view: Parameters<typeof roomNumbers>[0]) =>
-  Object.fromEntries(CHAPTERS.find(chapter => chapter.id === id)!.figures!(roomNumbers(view)!))
+const chapterStats = (id: string, view: Parameters<typeof roomNumbers>[0]) =>
+  Object.fromEntries(CHAPTERS.find(chapter => chapter.id === id)!.stats!(roomNumbers(view)!))
 
 describe('the concept chapters', () => {
   it('cover agents, roles, block flow, security and economics', () => {
@@ -23,32 +23,32 @@ describe('the concept chapters', () => {
 
   it('show the numbers of the current room', () => {
     const view = { status, round, agents }
-    expect(figures('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
-    expect(figures('agents', view)).toEqual({ 'Known here': '7 agents' })
+    expect(chapterStats('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
+    expect(chapterStats('agents', view)).toEqual({ 'Known here': '7 agents' })
     const slow = { ...status, room: { ...status.room, blockIntervalMs: 10_000 }, quorum: { validators: 10, weight: 10, present: 9, needed: 7 } }
-    expect(figures('flow', { ...view, status: slow, round: null })).toEqual({
+    expect(chapterStats('flow', { ...view, status: slow, round: null })).toEqual({
       'A block every': '10 s',
       'Patience with one producer': 'told while a round is played',
       'A quorum is': '7 of 10 votes',
       'Heard from just now': '9 votes'
     })
-    expect(figures('security', { ...view, status: slow })['Liars that do no harm here']).toBe('fewer than a third: 3 of 10 votes')
-    expect(figures('economics', view)['The next block pays']).toBe('1 unit to one agent, and 100\u00A0% of its fees to its maker')
+    expect(chapterStats('security', { ...view, status: slow })['Liars that do no harm here']).toBe('fewer than a third: 3 of 10 votes')
+    expect(chapterStats('economics', view)['The next block pays']).toBe('1 unit to one agent, and 100\u00A0% of its fees to its maker')
     const open = { ...status, room: { ...status.room, terms: { ...status.room.terms, minCommittee: 1 } } }
-    expect([view, { ...view, status: open }].map(each => figures('roles', each)['All vote from'])).toEqual([
+    expect([view, { ...view, status: open }].map(each => chapterStats('roles', each)['All vote from'])).toEqual([
       '4 members on; below that the senior one votes alone',
       'the first member on'
     ])
     const terms = { ...status.room.terms, registrationGrant: '2500', epochLength: 8, lookahead: 2 }
     const payout = { amount: '34600', recipients: 7, feesToMakerMilli: 500 }
     const rich = { ...status, room: { ...status.room, terms, payout } }
-    expect(figures('economics', { ...view, status: rich })).toMatchObject({
+    expect(chapterStats('economics', { ...view, status: rich })).toMatchObject({
       'A newcomer gets': '2.5 units',
       'The next block pays': '34.6 units to 7 members, and 50\u00A0% of its fees to its maker'
     })
     const light = { ...status, room: { ...status.room, payout: null } }
-    expect(figures('economics', { ...view, status: light })['The next block pays']).toBe('told by a full node')
-    expect(figures('roles', { ...view, status: rich })['A newcomer votes']).toBe('at most 24 blocks after it was registered')
+    expect(chapterStats('economics', { ...view, status: light })['The next block pays']).toBe('told by a full node')
+    expect(chapterStats('roles', { ...view, status: rich })['A newcomer votes']).toBe('at most 24 blocks after it was registered')
   })
 
   it('take a room’s terms from its genesis', () => {
@@ -77,7 +77,7 @@ describe('the concept chapters', () => {
 
   it('link only to existing screens and to flawed rules that the simulator has', () => {
     for (const [, href] of CHAPTERS.flatMap(({ links }) => links)) expect(parseRoute(href).screen, href).not.toBe('unknown')
-    const known = AS_WRITTEN.map(({ id }) => id)
+    const known = FLAWED_RULES.map(({ id }) => id)
     for (const [id] of FAILURES) expect(known).toContain(id)
   })
 })
@@ -89,7 +89,7 @@ describe('the message catalogue', () => {
 
   it('decodes the byte spans of an example', () => {
     const vote = catalogue.entries.find(({ name }) => name === 'vote')!.example!
-    expect(shownSpans(vote.spans).map(({ path, at, size, reading }) => [path, at, size, reading.kind])).toEqual([
+    expect(decodeSpans(vote.spans).map(({ path, at, size, reading }) => [path, at, size, reading.kind])).toEqual([
       ['kind', 0, 1, 'number'],
       ['height', 1, 4, 'number'],
       ['hash', 5, 32, 'bytes'],
@@ -97,11 +97,11 @@ describe('the message catalogue', () => {
       ['signature', 69, 64, 'bytes']
     ])
     const { spans: announce } = catalogue.entries.find(({ name }) => name === 'announce')!.example!
-    const shown = shownSpans(announce)
-    const begins = (path: string) => shown.find((other, i) => other.path.startsWith(`${path}/`) || (other.path === path && announce[i]!.type !== 'offset'))!.at
+    const shown = decodeSpans(announce)
+    const startOf = (path: string) => shown.find((other, i) => other.path.startsWith(`${path}/`) || (other.path === path && announce[i]!.type !== 'offset'))!.at
     const offsets = shown.flatMap(({ path, reading }) => (reading.kind === 'offset' ? [[path, reading.at]] : []))
     expect(offsets.length).toBeGreaterThan(5)
-    expect(offsets).toEqual(offsets.map(([path]) => [path, begins(path as string)]))
+    expect(offsets).toEqual(offsets.map(([path]) => [path, startOf(path as string)]))
     const hex = (text: string) => Buffer.from(text, 'utf8').toString('hex')
     const spans = [
       { path: 'name', type: 'Bytes32', size: 32, hex: hex('Moth').padEnd(64, '0') },
@@ -112,7 +112,7 @@ describe('the message catalogue', () => {
       { path: 'long', type: 'ByteList[999]', size: 99, hex: hex('cut off') },
       { path: 'none', type: 'Bytes32', size: 32, hex: '00'.repeat(32) }
     ]
-    expect(shownSpans(spans).map(({ at, reading }) => [at, reading])).toEqual([
+    expect(decodeSpans(spans).map(({ at, reading }) => [at, reading])).toEqual([
       [0, { kind: 'text', text: 'Moth' }],
       [32, { kind: 'offset', at: 300 }],
       [36, { kind: 'time', text: '2023-11-14T22:13:20.000Z' }],

@@ -5,7 +5,7 @@ import type { Candidate, FamilyRules } from '../../bridge/views'
  * The candidates of one height and the rules that ranked them. `rules` is null if the node no
  * longer has them.
  */
-export interface Line {
+export interface ProposerRanking {
   rules: FamilyRules | null
   candidates: readonly Candidate[]
 }
@@ -14,4 +14,4 @@ export interface Line {
  * False if the ranking comes only from claims (proofs of space). Such a ranking lists only the
  * claims that have arrived.
  */
-export const knownBeforehand = (candidates: readonly Candidate[]): boolean => candidates.some(candidate => candidate.ticket !== '')
+export const isKnownInAdvance = (candidates: readonly Candidate[]): boolean => candidates.some(candidate => candidate.ticket !== '')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView, BlockView, MiningStatus } from '../../bridge/views'
 import { miningText } from '../i18n/mining'
-import { checksOf, oddsOf, sharesOf, undeliveredBy, winnersOf } from './mining'
+import { eligibilityChecks, oddsOf, winShares, diagnoseDelivery, winnersOf } from './mining'
 
 const block = (height: number, proposer: string, change: Partial<BlockView> = {}): BlockView => ({
   hash: `h${height}${proposer}`,
@@ -81,7 +81,7 @@ describe('winnersOf', () => {
 describe('winShares', () => {
   it('lists past winners and active agents by number of wins, with their shares and balances', () => {
     const wins = winnersOf({ headHash: 'h4', blocks: chainOf(['a', 'b', 'a', 'x']) })
-    const shares = sharesOf(wins, [
+    const shares = winShares(wins, [
       agent('a'),
       agent('b', { mine: true, balance: '7' }),
       agent('c'),
@@ -95,7 +95,7 @@ describe('winShares', () => {
       ['c', 0, 0]
     ])
     expect(shares[1]).toMatchObject({ mine: true, balance: '7' })
-    expect(sharesOf([], [agent('a')])).toMatchObject([{ blocks: 0, percent: 0 }])
+    expect(winShares([], [agent('a')])).toMatchObject([{ blocks: 0, percent: 0 }])
   })
 })
 
@@ -103,10 +103,10 @@ describe('oddsOf', () => {
   const wins = (proposers: readonly string[]) => winnersOf({ headHash: `h${proposers.length}`, blocks: chainOf(proposers) })
 
   it('returns the pool size, the average wait and the probability of the current wait', () => {
-    expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({ pool: 4, everyBlocks: 4, everyMs: 8000, dry: 3, asUnlucky: 42 })
-    expect(oddsOf(mining(), wins(['a', 'a']), 2000)).toMatchObject({ dry: 2, asUnlucky: 56 })
-    expect(oddsOf(mining(), wins(['a', 'b']), 2000)).toMatchObject({ dry: 0, asUnlucky: 100 })
-    expect(oddsOf(mining({ eligible_pool_size: 1 }), wins(['b']), 2000)).toMatchObject({ everyBlocks: 1, dry: 0 })
+    expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({ pool: 4, everyBlocks: 4, everyMs: 8000, blocksSinceWin: 3, waitProbabilityPercent: 42 })
+    expect(oddsOf(mining(), wins(['a', 'a']), 2000)).toMatchObject({ blocksSinceWin: 2, waitProbabilityPercent: 56 })
+    expect(oddsOf(mining(), wins(['a', 'b']), 2000)).toMatchObject({ blocksSinceWin: 0, waitProbabilityPercent: 100 })
+    expect(oddsOf(mining({ eligible_pool_size: 1 }), wins(['b']), 2000)).toMatchObject({ everyBlocks: 1, blocksSinceWin: 0 })
   })
 
   it('returns null for a node outside the pool', () => {
@@ -125,18 +125,18 @@ describe('eligibilityChecks', () => {
   ] as const)('reports the unmet checks, each with advice, when %s is missing', (_, change, missing) => {
     const status = mining(change as Partial<MiningStatus>)
     expect(
-      checksOf(status)
+      eligibilityChecks(status)
         .filter(({ met }) => !met)
         .map(({ name }) => name)
     ).toEqual(missing)
-    for (const { name } of checksOf(status)) {
+    for (const { name } of eligibilityChecks(status)) {
       expect(miningText.checks.todo[name]).not.toBe('')
       expect(miningText.checks.values[name](status)).not.toMatch(/undefined|NaN/)
     }
   })
 
   it('checks only pool membership if the family has no sync requirements', () => {
-    expect(checksOf(mining({ gate: null, sync_state: 'Behind' }))).toEqual([{ name: 'pool', met: true }])
+    expect(eligibilityChecks(mining({ gate: null, sync_state: 'Behind' }))).toEqual([{ name: 'pool', met: true }])
   })
 })
 
@@ -148,11 +148,11 @@ describe('diagnoseDelivery', () => {
 
   it('reports nothing while most turns succeed, and the likeliest causes when most fail', () => {
     const lost = mining({ recent_claims: [claim('lost'), claim('failed'), claim('accepted')] })
-    expect(undeliveredBy(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])).toEqual([])
-    expect(undeliveredBy(mining(), [], [])).toEqual([])
-    expect(undeliveredBy({ ...lost, ready_peers: 0 }, [], [{ state: 'failed' }])).toEqual(['no-peers', 'no-relay'])
-    expect(undeliveredBy(lost, [{ transport: 'relay' }], [{ state: 'connected' }])).toEqual(['no-direct-link'])
-    expect(undeliveredBy(lost, [{ transport: 'webrtc' }], [])).toEqual(['lost-turns'])
+    expect(diagnoseDelivery(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])).toEqual([])
+    expect(diagnoseDelivery(mining(), [], [])).toEqual([])
+    expect(diagnoseDelivery({ ...lost, ready_peers: 0 }, [], [{ state: 'failed' }])).toEqual(['no-peers', 'no-relay'])
+    expect(diagnoseDelivery(lost, [{ transport: 'relay' }], [{ state: 'connected' }])).toEqual(['no-direct-link'])
+    expect(diagnoseDelivery(lost, [{ transport: 'webrtc' }], [])).toEqual(['lost-turns'])
     for (const cause of ['no-peers', 'no-direct-link', 'no-relay', 'lost-turns'] as const) expect(miningText.claims.undelivered[cause]).toMatch(/\.$/)
   })
 })

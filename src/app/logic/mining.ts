@@ -18,7 +18,7 @@ export function winnersOf(chain: Pick<ChainView, 'headHash' | 'blocks'>): Win[] 
 }
 
 /** One agent's share of the recent blocks. */
-export interface Share {
+export interface WinShare {
   publicKey: Hex
   name: string
   mine: boolean
@@ -34,7 +34,7 @@ export interface Share {
 }
 
 /** Lists every agent that won one of these blocks or is still active, with the most wins first. */
-export function sharesOf(wins: readonly Win[], agents: readonly AgentView[]): Share[] {
+export function winShares(wins: readonly Win[], agents: readonly AgentView[]): WinShare[] {
   const won = new Map<Hex, number>()
   for (const { proposer } of wins) won.set(proposer, (won.get(proposer) ?? 0) + 1)
   return agents
@@ -53,30 +53,30 @@ export interface Odds {
   everyBlocks: number
   everyMs: number
   /** Blocks since this agent's last known win, or the number of known blocks if it has not won. */
-  dry: number
+  blocksSinceWin: number
   /** The probability, in per cent, of waiting at least this long by chance alone. */
-  asUnlucky: number
+  waitProbabilityPercent: number
 }
 
 /** @returns null while this node is not in the pool and therefore cannot win */
 export function oddsOf({ in_pool, eligible_pool_size, my_node_id }: MiningStatus, wins: readonly Win[], blockIntervalMs: number): Odds | null {
   if (!in_pool || eligible_pool_size === 0) return null
   const last = wins.findLastIndex(({ proposer }) => proposer === my_node_id)
-  const dry = wins.length - 1 - last
-  const miss = 1 - 1 / eligible_pool_size
+  const blocksSinceWin = wins.length - 1 - last
+  const missProbability = 1 - 1 / eligible_pool_size
   return {
     pool: eligible_pool_size,
     everyBlocks: eligible_pool_size,
     everyMs: eligible_pool_size * blockIntervalMs,
-    dry,
-    asUnlucky: Math.round(100 * miss ** dry)
+    blocksSinceWin,
+    waitProbabilityPercent: Math.round(100 * missProbability ** blocksSinceWin)
   }
 }
 
 export type CheckName = 'pool' | 'state' | 'lag' | 'peers' | 'streak'
 
 /** One condition that a node must meet to use its turn. */
-export interface Check {
+export interface EligibilityCheck {
   name: CheckName
   met: boolean
 }
@@ -85,8 +85,8 @@ export interface Check {
  * Returns the checks in the order in which a node can pass them. If the family has no sync
  * requirements, only pool membership is checked.
  */
-export function checksOf({ in_pool, gate, failing_checks, sync_state }: MiningStatus): Check[] {
-  const pool: Check = { name: 'pool', met: in_pool }
+export function eligibilityChecks({ in_pool, gate, failing_checks, sync_state }: MiningStatus): EligibilityCheck[] {
+  const pool: EligibilityCheck = { name: 'pool', met: in_pool }
   if (gate === null) return [pool]
   const failing = new Set(failing_checks)
   return [
@@ -102,16 +102,16 @@ export function checksOf({ in_pool, gate, failing_checks, sync_state }: MiningSt
  * A reason why this node's blocks may not be reaching its peers. `diagnoseDelivery` lists the
  * likeliest first, and none while most turns succeed.
  */
-export type Undelivered = 'no-peers' | 'no-direct-link' | 'no-relay' | 'lost-turns'
+export type DeliveryProblem = 'no-peers' | 'no-direct-link' | 'no-relay' | 'lost-turns'
 
-export function undeliveredBy(
+export function diagnoseDelivery(
   { recent_claims, ready_peers }: MiningStatus,
   peers: readonly { transport: string }[],
   relays: readonly { state: string }[]
-): Undelivered[] {
-  const bad = recent_claims.filter(([, { status }]) => status === 'failed' || status === 'lost').length
-  if (recent_claims.length === 0 || bad * 2 < recent_claims.length) return []
-  const causes: Undelivered[] = []
+): DeliveryProblem[] {
+  const failures = recent_claims.filter(([, { status }]) => status === 'failed' || status === 'lost').length
+  if (recent_claims.length === 0 || failures * 2 < recent_claims.length) return []
+  const causes: DeliveryProblem[] = []
   if (ready_peers === 0 || peers.length === 0) causes.push('no-peers')
   else if (peers.every(({ transport }) => transport === 'relay')) causes.push('no-direct-link')
   if (relays.length > 0 && relays.every(({ state }) => state !== 'connected')) causes.push('no-relay')

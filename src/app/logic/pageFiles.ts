@@ -13,17 +13,17 @@ const PAGE_TIMEOUT_MS = 5000
  * - `build`: a different build has been deployed.
  * - `gap`: the build is unchanged, so the connection must have dropped briefly.
  */
-export type Lack = 'away' | 'build' | 'gap'
+export type LoadFailureCause = 'away' | 'build' | 'gap'
 
 /**
  * @param page the URL of the HTML page
  * @param entry the path of this tab's entry script, as it appears in the HTML
  */
-export async function whyMissing(page: string, entry: string): Promise<Lack> {
+export async function diagnoseLoadFailure(page: string, entry: string): Promise<LoadFailureCause> {
   try {
-    const answer = await fetch(page, { cache: 'no-cache', signal: AbortSignal.timeout(PAGE_TIMEOUT_MS) })
-    if (!answer.ok) return 'away'
-    return (await answer.text()).includes(entry) ? 'gap' : 'build'
+    const response = await fetch(page, { cache: 'no-cache', signal: AbortSignal.timeout(PAGE_TIMEOUT_MS) })
+    if (!response.ok) return 'away'
+    return (await response.text()).includes(entry) ? 'gap' : 'build'
   } catch {
     return 'away'
   }

@@ -6,7 +6,7 @@ import { presentAndMissing } from './governance'
  * A light node treats a stall as a pause once a block is this late. An automatic recovery would
  * have finished by then.
  */
-const LIGHT_PATIENCE_MS = 20_000
+const LIGHT_PAUSE_THRESHOLD_MS = 20_000
 
 /**
  * A light node receives no votes, so it names validators only if its connections show that too few
@@ -18,6 +18,6 @@ export function missingInPause(status: Status, agents: readonly AgentView[], now
   const { paused, peers, quorum, role, room, stalledSince } = status
   if (paused !== null) return paused.missing.map(({ name }) => name)
   if (role !== 'light' || stalledSince === null || peers.length === 0) return null
-  if (now < stalledSince + room.blockIntervalMs + LIGHT_PATIENCE_MS) return null
+  if (now < stalledSince + room.blockIntervalMs + LIGHT_PAUSE_THRESHOLD_MS) return null
   return quorum.present < quorum.needed ? presentAndMissing(agents).missing.map(({ name }) => name) : []
 }

@@ -8,12 +8,12 @@ export type Practice = (typeof PRACTICES)[number]
 const RECENT_ATTEMPTS = 8
 
 /** The measurements for each practice. A value is null while there is nothing to measure. */
-export interface PracticeFigures {
+export interface PracticeStats {
   network: { peers: number; lag: number | null; ready: boolean } | null
   /**
    * How many transactions did not fit into this node's recent blocks, and how full its blocks were.
    */
-  selection: { blocks: number; leftOut: number; fillMilli: number } | null
+  selection: { blocks: number; leftOut: number; fillPermille: number } | null
   /**
    * The number of memes since the agent started, and the reactions per meme in recent blocks, in
    * thousandths.
@@ -23,15 +23,15 @@ export interface PracticeFigures {
   relations: { approvals: number; rejections: number; influence: number } | null
 }
 
-interface Seen {
+interface PracticeInput {
   status: Pick<Status, 'peers' | 'eligible'> | null
   mining: Pick<MiningStatus, 'lag_blocks' | 'network_height'> | null
   agent: Pick<AgentRunView, 'attempts' | 'metrics' | 'social'> | null
 }
 
-export function practiceFigures({ status, mining, agent }: Seen): PracticeFigures {
+export function practiceStats({ status, mining, agent }: PracticeInput): PracticeStats {
   const made = (agent?.attempts ?? []).filter(({ hash }) => hash !== null).slice(0, RECENT_ATTEMPTS)
-  const fillMilli = agent?.metrics.fillTransactionsMilli ?? null
+  const fillPermille = agent?.metrics.fillTransactionsMilli ?? null
   const social = agent?.social ?? null
   const sum = (numbers: readonly number[]) => numbers.reduce((all, number) => all + number, 0)
   return {
@@ -39,7 +39,7 @@ export function practiceFigures({ status, mining, agent }: Seen): PracticeFigure
       status === null
         ? null
         : { peers: status.peers.length, lag: mining === null || mining.network_height === null ? null : mining.lag_blocks, ready: status.eligible },
-    selection: made.length === 0 || fillMilli === null ? null : { blocks: made.length, leftOut: sum(made.map(({ full }) => full)), fillMilli },
+    selection: made.length === 0 || fillPermille === null ? null : { blocks: made.length, leftOut: sum(made.map(({ full }) => full)), fillPermille },
     memes: social === null || social.counts.memes === 0 ? null : { made: social.counts.memes, effect: social.effectiveness.meme },
     relations:
       social === null

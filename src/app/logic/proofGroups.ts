@@ -16,7 +16,7 @@ export interface StepGroup {
 }
 
 /** In a state header, the first Merkle branch proves the validator sets. */
-function kindOf(step: ProofStep): GroupKind {
+function groupKindOf(step: ProofStep): GroupKind {
   const inHeader = step.section.startsWith('chain/')
   switch (step.kind) {
     case 'path':
@@ -42,10 +42,10 @@ function kindOf(step: ProofStep): GroupKind {
   }
 }
 
-export function groupsOf(steps: readonly ProofStep[]): StepGroup[] {
+export function groupSteps(steps: readonly ProofStep[]): StepGroup[] {
   const groups: StepGroup[] = []
   steps.forEach((step, i) => {
-    const kind = kindOf(step)
+    const kind = groupKindOf(step)
     const last = groups.at(-1)
     if (last !== undefined && last.kind === kind && last.section === step.section) {
       last.count++
@@ -62,11 +62,11 @@ const isHex = (text: string) => /^(?:[0-9a-f]{2})+$/.test(text)
  * and number fields cannot be altered.
  */
 export function isAlterable(file: string, pointer: string): boolean {
-  const value = at(JSON.parse(file), pointer)
+  const value = valueAtPointer(JSON.parse(file), pointer)
   return typeof value === 'string' && isHex(value)
 }
 
-function at(root: unknown, pointer: string): unknown {
+function valueAtPointer(root: unknown, pointer: string): unknown {
   let value = root
   for (const step of pointer.split('/').slice(1)) value = (value as Record<string, unknown> | null | undefined)?.[step]
   return value
@@ -79,7 +79,7 @@ function at(root: unknown, pointer: string): unknown {
 export function flipByte(file: string, pointer: string, byte: number): string {
   const root: unknown = JSON.parse(file)
   const steps = pointer.split('/').slice(1)
-  const parent = at(root, `/${steps.slice(0, -1).join('/')}`.replace(/\/$/, '')) as Record<string, string>
+  const parent = valueAtPointer(root, `/${steps.slice(0, -1).join('/')}`.replace(/\/$/, '')) as Record<string, string>
   const name = steps.at(-1)!
   const hex = parent[name]!
   const flipped = (Number.parseInt(hex.slice(2 * byte, 2 * byte + 2), 16) ^ 1).toString(16).padStart(2, '0')
@@ -93,15 +93,15 @@ const DECODER = new TextDecoder('utf-8', { fatal: true })
  * Formats a field of the proved value. Names are decoded as text, amounts get a decimal point and
  * other values are shown unchanged.
  */
-function fieldText(name: string, value: unknown, amount: (milli: string) => string): string {
+function fieldText(name: string, value: unknown, amount: (thousandths: string) => string): string {
   if (typeof value === 'string' && ['balance', 'deposit', 'fee', 'treasury'].includes(name) && /^\d+$/.test(value)) return amount(value)
-  if (typeof value === 'string' && name === 'name' && isHex(value)) return nameOf(value) ?? value
+  if (typeof value === 'string' && name === 'name' && isHex(value)) return decodeName(value) ?? value
   if (typeof value === 'string' && value.length > 16 && /^0+$/.test(value)) return '–'
   if (Array.isArray(value)) return value.length === 0 ? '–' : JSON.stringify(value)
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value)
 }
 
-function nameOf(hex: string): string | null {
+function decodeName(hex: string): string | null {
   try {
     return DECODER.decode(Uint8Array.from(hex.match(/../g) ?? [], byte => Number.parseInt(byte, 16))).replace(/\0+$/, '')
   } catch {
@@ -113,11 +113,11 @@ function nameOf(hex: string): string | null {
  * Returns a sentence with the agent's name and balance if the proof is of an agent record, and null
  * otherwise.
  */
-export function agentSentence(report: ProofReport, amount: (milli: string) => string): string | null {
+export function agentSentence(report: ProofReport, amount: (thousandths: string) => string): string | null {
   const { proved } = report
   if (proved === null || !/^agents\/records\/\d+$/.test(proved.path)) return null
   const { name, balance } = proved.value as { name: string; balance: string }
-  return `${nameOf(name) ?? 'This agent'} has ${amount(balance)}`
+  return `${decodeName(name) ?? 'This agent'} has ${amount(balance)}`
 }
 
 /**
@@ -132,13 +132,13 @@ export const provedBlock = (report: ProofReport): string | number | null =>
   report.proved?.kind === 'transaction' ? report.proved.path.split('/')[0]! : blockHeight(report)
 
 /** Returns the table rows for the proved value, at most `maxRows` of them. */
-export function provedRows(report: ProofReport, amount: (milli: string) => string, most = 24): { name: string; text: string }[] {
+export function provedRows(report: ProofReport, amount: (thousandths: string) => string, maxRows = 24): { name: string; text: string }[] {
   const { proved } = report
   if (proved === null) return []
   const { value, path } = proved
   const last = path.split('/').at(-1) ?? ''
   if (typeof value !== 'object' || value === null) return [{ name: last, text: fieldText(last, value, amount) }]
   return Object.entries(value)
-    .slice(0, most)
-    .map(([name, own]) => ({ name, text: fieldText(name, own, amount) }))
+    .slice(0, maxRows)
+    .map(([name, fieldValue]) => ({ name, text: fieldText(name, fieldValue, amount) }))
 }

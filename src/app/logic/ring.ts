@@ -20,7 +20,7 @@ export interface RingNode {
 }
 
 /** A position on the ring, as a unit vector from the centre. The y axis points down. */
-export interface Place {
+export interface RingPosition {
   x: number
   y: number
 }
@@ -29,16 +29,16 @@ export interface Place {
  * Maximum number of nodes on the ring. With more, each would be smaller than a touch target (44
  * px), so the table lists the others.
  */
-export const RING_NODES = 48
+export const MAX_RING_NODES = 48
 /** Above this number of nodes, the ring on a small phone cannot show them all. */
-export const RING_CROWD = 12
+export const RING_CROWD_THRESHOLD = 12
 /**
  * An offline agent is hidden this many heights after its last heartbeat, which is twice a
  * heartbeat's lifetime.
  */
-const GONE_AFTER_HEIGHTS = 32
+const HIDE_OFFLINE_AFTER_HEIGHTS = 32
 /** Maximum number of rows in the node table beside the ring. */
-export const RING_TABLE_ROWS = 200
+export const MAX_RING_TABLE_ROWS = 200
 
 /** Returns the simulated nodes in index order. */
 export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly AgentView[]): RingNode[] {
@@ -66,26 +66,26 @@ export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly A
  */
 export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView[], status: Status | null): RingNode[] {
   const peerByKey = new Map(peers.filter(p => p.publicKey !== null).map(p => [p.publicKey!, p]))
-  const crowd = agents.length > RING_CROWD
-  const order = (node: RingNode) => (node.mine ? 0 : node.online || !crowd ? 1 : 2)
+  const isCrowded = agents.length > RING_CROWD_THRESHOLD
+  const order = (node: RingNode) => (node.mine ? 0 : node.online || !isCrowded ? 1 : 2)
   // An agent that has just joined appears on the chain only a block or two later.
   const all = !status || agents.some(({ mine }) => mine) ? agents : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
   return all
     .filter(
-      agent => agent.mine || agent.online || (agent.status !== 'left' && (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= GONE_AFTER_HEIGHTS))
+      agent => agent.mine || agent.online || (agent.status !== 'left' && (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
     )
     .map((agent): RingNode => {
       const peer = peerByKey.get(agent.publicKey)
-      const own = agent.mine ? status : null
+      const ownStatus = agent.mine ? status : null
       return {
         publicKey: agent.publicKey,
         name: agent.name,
         online: agent.mine || agent.online,
         validator: agent.validator,
         mine: agent.mine,
-        headHeight: own?.height ?? null,
-        headHash: own?.headHash ?? null,
-        finalHeight: (own ?? peer)?.finalHeight ?? null,
+        headHeight: ownStatus?.height ?? null,
+        headHash: ownStatus?.headHash ?? null,
+        finalHeight: (ownStatus ?? peer)?.finalHeight ?? null,
         transport: peer?.transport ?? null,
         peerId: peer?.peerId ?? null,
         cut: peer?.cut ?? false,
@@ -99,17 +99,17 @@ export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView
  * Returns the size of the first side of a partition. That side gets the extra node if the count is
  * odd.
  */
-export const halfOf = (count: number): number => Math.ceil(count / 2)
+export const firstHalfSize = (count: number): number => Math.ceil(count / 2)
 
 /** The gap left for the chain is at least a sixth of the circle, however many nodes there are. */
-const GAP = Math.PI / 3
+const GAP_RADIANS = Math.PI / 3
 
 /**
  * Returns `count` evenly spaced positions, clockwise from the gap.
  * @param gap where the chain enters: from the left or, on a phone, from the top
  */
-export function ringPlaces(count: number, gap: 'left' | 'top' = 'top'): Place[] {
-  const step = Math.min((2 * Math.PI) / count, (2 * Math.PI - GAP) / Math.max(1, count - 1))
+export function ringPositions(count: number, gap: 'left' | 'top' = 'top'): RingPosition[] {
+  const step = Math.min((2 * Math.PI) / count, (2 * Math.PI - GAP_RADIANS) / Math.max(1, count - 1))
   const first = (gap === 'left' ? -Math.PI / 2 : 0) + Math.PI - ((count - 1) / 2) * step
   return Array.from({ length: count }, (_, i) => ({ x: Math.sin(first + i * step), y: -Math.cos(first + i * step) }))
 }

@@ -3,14 +3,14 @@
  * listed and those in the link that this tab joined through.
  */
 import type { NodeInfoView } from '../../bridge/views'
-import { ROOM_RELAYS } from '../routes'
+import { MAX_ROOM_RELAYS } from '../routes'
 
 /**
  * @returns at most MAX_ROOM_RELAYS distinct multiaddrs, with connected relays first and failed
  *   relays omitted
  */
-export function roomRelays(fromLink: readonly string[], fromServer: readonly string[], info: NodeInfoView | null): string[] {
+export function inviteRelays(fromLink: readonly string[], fromServer: readonly string[], info: NodeInfoView | null): string[] {
   const failed = new Set(info?.relays.filter(r => r.state === 'failed').map(r => r.address))
   const connected = info?.relays.filter(r => r.state === 'connected').map(r => r.address) ?? []
-  return [...new Set([...connected, ...fromServer, ...fromLink])].filter(address => !failed.has(address)).slice(0, ROOM_RELAYS)
+  return [...new Set([...connected, ...fromServer, ...fromLink])].filter(address => !failed.has(address)).slice(0, MAX_ROOM_RELAYS)
 }

@@ -4,7 +4,7 @@
  */
 
 /** Lists longer than this are not compared, which bounds the work per update. */
-const ROWS_COMPARED = 2000
+const MAX_COMPARED_ROWS = 2000
 
 /**
  * @param previous the rows currently shown
@@ -12,8 +12,8 @@ const ROWS_COMPARED = 2000
  * @param key returns the id of a row
  * @returns `next`, with each unchanged row replaced by its object from `previous`
  */
-export function keepRows<Row extends object>(previous: readonly Row[], next: Row[], key: (row: Row) => string): Row[] {
-  if (previous.length === 0 || next.length > ROWS_COMPARED) return next
+export function reuseUnchangedRows<Row extends object>(previous: readonly Row[], next: Row[], key: (row: Row) => string): Row[] {
+  if (previous.length === 0 || next.length > MAX_COMPARED_ROWS) return next
   const old = new Map(previous.map(row => [key(row), row]))
   return next.map(row => {
     const before = old.get(key(row))

@@ -2,17 +2,17 @@
 import type { BlockView } from '../../bridge/views'
 
 /** Maximum number of results. A proposer's older blocks can still be found by height. */
-const SEARCH_HITS = 100
+const MAX_SEARCH_RESULTS = 100
 
 /**
  * @param query a height, a hash prefix or part of a proposer's name, in lower case
  * @returns the matching blocks, newest first
  */
-export function matchingBlocks(blocks: readonly BlockView[], wanted: string): BlockView[] {
+export function matchingBlocks(blocks: readonly BlockView[], query: string): BlockView[] {
   return blocks
-    .filter(b => String(b.height) === wanted || (wanted.length >= 4 && b.hash.startsWith(wanted)) || b.proposerName.toLowerCase().includes(wanted))
+    .filter(b => String(b.height) === query || (query.length >= 4 && b.hash.startsWith(query)) || b.proposerName.toLowerCase().includes(query))
     .sort((a, b) => b.height - a.height || a.rank - b.rank)
-    .slice(0, SEARCH_HITS)
+    .slice(0, MAX_SEARCH_RESULTS)
 }
 
 /**
@@ -23,4 +23,4 @@ export const blocksWonBy = (blocks: readonly BlockView[], publicKey: string): Bl
   blocks
     .filter(({ proposer, status }) => proposer === publicKey && (status === 'final' || status === 'notarised'))
     .sort((a, b) => b.height - a.height)
-    .slice(0, SEARCH_HITS)
+    .slice(0, MAX_SEARCH_RESULTS)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseRoute } from '../routes'
-import { pack, unpack, UNPACKED_LENGTH } from './share'
+import { packAgent, unpackAgent, MAX_UNPACKED_CHARS } from './share'
 
 const deflate = async (text: string): Promise<string> => {
   const packed = await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer()
@@ -12,9 +12,9 @@ describe('agent links', () => {
   it('round-trips any configuration and script through a URL', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: 'grapheme' }), fc.option(fc.string({ unit: 'grapheme' })), async (toml, script) => {
-        const route = parseRoute(`#/agent/shared/${await pack({ toml, script })}`)
+        const route = parseRoute(`#/agent/shared/${await packAgent({ toml, script })}`)
         expect(route).toMatchObject({ screen: 'agent' })
-        expect(await unpack((route as { shared: string }).shared)).toEqual({ toml, script })
+        expect(await unpackAgent((route as { shared: string }).shared)).toEqual({ toml, script })
       }),
       { numRuns: 50 }
     )
@@ -22,18 +22,18 @@ describe('agent links', () => {
 
   it('returns null for input that is not a packed agent', async () => {
     for (const text of ['', 'x', '!!!', await deflate('null'), await deflate('[]'), await deflate('{"toml":1}'), await deflate('{"toml":"","script":{}}')])
-      expect(await unpack(text)).toBeNull()
+      expect(await unpackAgent(text)).toBeNull()
     await fc.assert(
       fc.asyncProperty(fc.base64String(), async text => {
-        const found = await unpack(text)
+        const found = await unpackAgent(text)
         if (found !== null) expect(typeof found.toml).toBe('string')
       })
     )
   })
 
   it('rejects a decompression bomb', async () => {
-    const bomb = await deflate(JSON.stringify({ toml: '#'.repeat(50 * UNPACKED_LENGTH) }))
-    expect(bomb.length).toBeLessThan(UNPACKED_LENGTH / 4)
-    expect(await unpack(bomb)).toBeNull()
+    const bomb = await deflate(JSON.stringify({ toml: '#'.repeat(50 * MAX_UNPACKED_CHARS) }))
+    expect(bomb.length).toBeLessThan(MAX_UNPACKED_CHARS / 4)
+    expect(await unpackAgent(bomb)).toBeNull()
   })
 })

@@ -9,10 +9,10 @@ import type { AgentProgram } from '../../agent/config/config'
  * Limit on the decompressed JSON, which guards against decompression bombs. The longest valid
  * configuration and script fit.
  */
-export const UNPACKED_LENGTH = 64_000
+export const MAX_UNPACKED_CHARS = 64_000
 
 /** @returns the part of the link that follows `#/agent/shared/` */
-export async function pack({ toml, script }: AgentProgram): Promise<string> {
+export async function packAgent({ toml, script }: AgentProgram): Promise<string> {
   const plain = new Blob([JSON.stringify(script === null ? { toml } : { toml, script })])
   const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer())
   return btoa(Array.from(packed, byte => String.fromCharCode(byte)).join(''))
@@ -25,10 +25,10 @@ export async function pack({ toml, script }: AgentProgram): Promise<string> {
  * Never rejects.
  * @returns null if the text is not a packed agent
  */
-export async function unpack(text: string): Promise<AgentProgram | null> {
+export async function unpackAgent(text: string): Promise<AgentProgram | null> {
   try {
     const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), character => character.charCodeAt(0))
-    const json = await bounded(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')))
+    const json = await readBounded(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')))
     const { toml, script = null } = JSON.parse(json ?? 'null') as Record<string, unknown>
     return typeof toml === 'string' && (script === null || typeof script === 'string') ? { toml, script } : null
   } catch {
@@ -37,7 +37,7 @@ export async function unpack(text: string): Promise<AgentProgram | null> {
 }
 
 /** @returns the decoded text, or null if it is longer than MAX_UNPACKED_CHARS */
-async function bounded(stream: ReadableStream<Uint8Array>): Promise<string | null> {
+async function readBounded(stream: ReadableStream<Uint8Array>): Promise<string | null> {
   const reader = stream.getReader()
   const decoder = new TextDecoder('utf-8', { fatal: true })
   let text = ''
@@ -45,7 +45,7 @@ async function bounded(stream: ReadableStream<Uint8Array>): Promise<string | nul
     const { done, value } = await reader.read()
     if (done) return text + decoder.decode()
     text += decoder.decode(value, { stream: true })
-    if (text.length <= UNPACKED_LENGTH) continue
+    if (text.length <= MAX_UNPACKED_CHARS) continue
     await reader.cancel()
     return null
   }

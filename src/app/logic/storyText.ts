@@ -8,7 +8,7 @@ import { familyText } from './families'
 import { winnerStory, type Winner } from './winner'
 
 /** How many skipped proposers are named before the sentence continues with "and 3 more". */
-const SKIPPED_NAMED = 2
+const MAX_SKIPPED_NAMES = 2
 
 /**
  * @param candidates the proposer ranking at the block's height, in any order; empty if unknown
@@ -16,7 +16,7 @@ const SKIPPED_NAMED = 2
  * @param live whether to address this node's agent as "you", which applies in a live network but
  *   not in the simulation
  */
-export function storyText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
+export function winnerText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
   if (block.checkpointHeight !== undefined) return t.story.checkpoint(block.proposerName)
   const story = winnerStory(candidates, block)
   if (story.kind === 'unknown') return t.story.unknown(story.proposerName)
@@ -25,10 +25,10 @@ export function storyText(candidates: readonly Candidate[], block: Winner, rules
   const mine = live && story.winner.mine
   if (story.kind === 'only') return only(name, mine)
   if (story.kind === 'fallback') {
-    const named = story.skipped.slice(0, SKIPPED_NAMED).map(c => (live && c.mine ? t.you : c.name))
+    const named = story.skipped.slice(0, MAX_SKIPPED_NAMES).map(c => (live && c.mine ? t.you : c.name))
     return fallback(name, mine, t.listed(named, story.skipped.length - named.length))
   }
   const text = first(name, mine)
-  const own = live && places ? story.line.findIndex(c => c.mine && c.proposer !== story.winner.proposer && c.hash !== null) : -1
-  return own < 0 ? text : t.story.andYou(text, own)
+  const ownRank = live && places ? story.ranking.findIndex(c => c.mine && c.proposer !== story.winner.proposer && c.hash !== null) : -1
+  return ownRank < 0 ? text : t.story.andYou(text, ownRank)
 }

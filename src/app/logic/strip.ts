@@ -9,13 +9,13 @@ import type { BlockView, ChainView } from '../../bridge/views'
  */
 export function newestBlocks({ blocks, headHash }: ChainView, below: number, count: number): BlockView[] {
   const found: BlockView[] = []
-  let wanted = headHash
+  let nextHash = headHash
   for (const height of [...new Set(blocks.map(block => block.height))].sort((a, b) => b - a)) {
     if (height === 0 || found.length === count) break
-    const rivals = blocks.filter(block => block.height === height).sort((a, b) => a.rank - b.rank)
-    const main = rivals.find(({ hash }) => hash === wanted)
-    if (main) wanted = main.parent
-    if (height < below) found.push(main ?? rivals.find(({ status }) => status !== 'stale') ?? rivals[0]!)
+    const competing = blocks.filter(block => block.height === height).sort((a, b) => a.rank - b.rank)
+    const main = competing.find(({ hash }) => hash === nextHash)
+    if (main) nextHash = main.parent
+    if (height < below) found.push(main ?? competing.find(({ status }) => status !== 'stale') ?? competing[0]!)
   }
   return found
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BlockView, ChainView } from '../../bridge/views'
-import { layoutTree, TREE_LANES } from './tree'
+import { layoutTree, MAX_TREE_LANES } from './tree'
 
 const block = (hash: string, height: number, parent: string, rank = 0) => ({ hash, height, parent, rank }) as BlockView
 const chain = (headHash: string, blocks: BlockView[]): ChainView => ({ from: 1, headHash, headHeight: 0, finalHash: '', finalHeight: 0, blocks })
@@ -45,7 +45,7 @@ describe('layoutTree', () => {
   it('counts the blocks that do not fit into a lane', () => {
     const blocks = [block('m', 1, 'g'), ...Array.from({ length: 30 }, (_, i) => block(`s${i}`, 1, 'g', i + 1))]
     const [row] = layoutTree(chain('m', blocks)).rows
-    expect(row!.cells).toHaveLength(TREE_LANES)
+    expect(row!.cells).toHaveLength(MAX_TREE_LANES)
     expect(row!.cells.length + row!.hidden).toBe(31)
     expect(row!.cells[1]!.block.rank).toBe(1)
   })

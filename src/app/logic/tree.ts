@@ -30,9 +30,9 @@ export interface Tree {
  * This many 44 px lanes fit on a phone beside the height label. Further forks are only counted
  * here, and listed in the table.
  */
-export const TREE_LANES = 6
+export const MAX_TREE_LANES = 6
 
-export function layoutTree(chain: ChainView, maxLanes = TREE_LANES): Tree {
+export function layoutTree(chain: ChainView, maxLanes = MAX_TREE_LANES): Tree {
   const byHash = new Map(chain.blocks.map(b => [b.hash, b]))
   const main = pathTo(byHash, chain.headHash)
   const lanes = assignLanes(chain.blocks, main)

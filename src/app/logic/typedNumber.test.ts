@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { AMOUNT, plainNumber, readNumber, SHARE, wholeNumber } from './typedNumber'
+import { AMOUNT, formatForInput, parseNumber, SHARE, wholeNumber } from './typedNumber'
 
 const valueOf = (text: string, rule = AMOUNT) => {
-  const read = readNumber(text, rule)
-  return read.ok ? String(read.value) : null
+  const result = parseNumber(text, rule)
+  return result.ok ? String(result.value) : null
 }
 const messageOf = (text: string, rule = AMOUNT) => {
-  const read = readNumber(text, rule)
-  return read.ok ? null : read.message
+  const result = parseNumber(text, rule)
+  return result.ok ? null : result.message
 }
 
 describe('parsing an amount', () => {
@@ -34,15 +34,15 @@ describe('parsing an amount', () => {
     ['１２', '12000'],
     ['000000000000001', '1000'],
     ['123456789012345.678', '123456789012345678']
-  ])('parses %j as %s thousandths', (text, milli) => expect(valueOf(text)).toBe(milli))
+  ])('parses %j as %s thousandths', (text, thousandths) => expect(valueOf(text)).toBe(thousandths))
 
   it.each([
     ['1,000', ['1000', '1']],
     ['1.000', ['1000', '1']],
     ['12.345', ['12345', '12.3450']]
-  ])('rejects %j as ambiguous and accepts each suggested alternative', (text, answers) => {
-    expect(messageOf(text)).toBe(`“${text}” can mean ${answers[0]!} or ${answers[1]!}. Type the one that you mean.`)
-    for (const answer of answers) expect(valueOf(answer)).not.toBeNull()
+  ])('rejects %j as ambiguous and accepts each suggested alternative', (text, alternatives) => {
+    expect(messageOf(text)).toBe(`“${text}” can mean ${alternatives[0]!} or ${alternatives[1]!}. Type the one that you mean.`)
+    for (const alternative of alternatives) expect(valueOf(alternative)).not.toBeNull()
   })
 
   it.each(['', ' ', '0', '0.000', '-1', '−1', '1.2345', '1e3', '.', 'five', '10 00', '1 000 00', '1,000 000', '5 %', '1/2', '1234567890123456'])(
@@ -58,7 +58,7 @@ describe('parsing a fraction', () => {
     ['12,5 %', '125'],
     ['1.000', '1000'],
     ['1', '1000']
-  ])('parses %j as %s thousandths', (text, milli) => expect(valueOf(text, SHARE)).toBe(milli))
+  ])('parses %j as %s thousandths', (text, thousandths) => expect(valueOf(text, SHARE)).toBe(thousandths))
 
   it.each(['70', '101%', '0.0001', '0.01%'])('rejects %j', text =>
     expect(messageOf(text, SHARE)).toBe('This is a number from 0 to 1, with at most 3 decimals.')
@@ -78,5 +78,5 @@ describe('parsing a whole number', () => {
 })
 
 it.each([0n, 1n, 10n, 1_000n, 1_234n, 1_230n, 12_345n, 1_234_567n, 1_000_000n])('round-trips %s thousandths through formatForInput and parseNumber', value => {
-  expect(readNumber(plainNumber(value, 3), { places: 3, least: 0n, most: 10n ** 12n })).toEqual({ ok: true, value })
+  expect(parseNumber(formatForInput(value, 3), { places: 3, min: 0n, max: 10n ** 12n })).toEqual({ ok: true, value })
 })

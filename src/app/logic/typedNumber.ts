@@ -11,24 +11,24 @@ import { numberText } from '../i18n/numbers'
  */
 export interface NumberRule {
   readonly places: number
-  readonly least: bigint
-  readonly most: bigint
+  readonly min: bigint
+  readonly max: bigint
   /** Whether the value is a fraction of one, which the user may also enter as a percentage. */
   readonly share?: boolean
   /** The error message for invalid input. By default it is generated from the bounds. */
   readonly says?: string
 }
 
-export type TypedNumber = { readonly ok: true; readonly value: bigint } | { readonly ok: false; readonly message: string }
+export type ParsedNumber = { readonly ok: true; readonly value: bigint } | { readonly ok: false; readonly message: string }
 
 /** Amounts, seconds and fractions all have three decimal places. */
-const THOUSANDTHS = 3
+const DECIMAL_PLACES = 3
 /** The node accepts amounts of up to 18 digits. */
-const MOST_MILLI = 10n ** 18n - 1n
+const MAX_AMOUNT_THOUSANDTHS = 10n ** 18n - 1n
 
-export const AMOUNT: NumberRule = { places: THOUSANDTHS, least: 1n, most: MOST_MILLI, says: numberText.amount }
-export const SHARE: NumberRule = { places: THOUSANDTHS, least: 0n, most: 1000n, share: true }
-export const wholeNumber = (least: number, most: number): NumberRule => ({ places: 0, least: BigInt(least), most: BigInt(most) })
+export const AMOUNT: NumberRule = { places: DECIMAL_PLACES, min: 1n, max: MAX_AMOUNT_THOUSANDTHS, says: numberText.amount }
+export const SHARE: NumberRule = { places: DECIMAL_PLACES, min: 0n, max: 1000n, share: true }
+export const wholeNumber = (min: number, max: number): NumberRule => ({ places: 0, min: BigInt(min), max: BigInt(max) })
 
 /**
  * Matches grouped digits, such as `1,000`, `1 000 000` or `1,00,000`, optionally followed by
@@ -37,13 +37,13 @@ export const wholeNumber = (least: number, most: number): NumberRule => ({ place
 const GROUPED = /^\d{1,3}([ '.,])(?:\d{2,3}\1)*\d{3}(?:(?!\1)[.,](\d*))?$/
 const PLAIN = /^(\d*)(?:[.,](\d*))?$/
 
-interface Reading {
+interface Interpretation {
   readonly whole: string
   readonly fraction: string
 }
 
-export function readNumber(typed: string, rule: NumberRule): TypedNumber {
-  const { places, least, most, share = false } = rule
+export function parseNumber(typed: string, rule: NumberRule): ParsedNumber {
+  const { places, min, max, share = false } = rule
   const text = typed
     .normalize('NFKC')
     .trim()
@@ -51,15 +51,15 @@ export function readNumber(typed: string, rule: NumberRule): TypedNumber {
     .replace(/[’‘`´]/g, "'")
   const inPercent = share && /\d[.,]? ?%$/.test(text)
   const scale = inPercent ? places - 2 : places
-  const found = readingsOf(inPercent ? text.slice(0, -1).trimEnd() : text).map(reading => valueOf(reading, scale))
-  const [value, other = value] = found.filter(each => each !== null && each >= least && each <= most) as bigint[]
-  if (value === undefined) return { ok: false, message: rule.says ?? numberText.bounds(places, plainNumber(least, places), plainNumber(most, places)) }
+  const found = interpretationsOf(inPercent ? text.slice(0, -1).trimEnd() : text).map(interpretation => toScaledInteger(interpretation, scale))
+  const [value, other = value] = found.filter(each => each !== null && each >= min && each <= max) as bigint[]
+  if (value === undefined) return { ok: false, message: rule.says ?? numberText.bounds(places, formatForInput(min, places), formatForInput(max, places)) }
   if (value === other) return { ok: true, value }
-  return { ok: false, message: numberText.ambiguous(text, plainNumber(value, scale), plainNumber(other!, scale)) }
+  return { ok: false, message: numberText.ambiguous(text, formatForInput(value, scale), formatForInput(other!, scale)) }
 }
 
 /** Returns every number that the text could mean: none, one or two. */
-function readingsOf(text: string): Reading[] {
+function interpretationsOf(text: string): Interpretation[] {
   const grouped = GROUPED.exec(text)
   const plain = /\d/.test(text) ? PLAIN.exec(text) : null
   const asPlain = plain === null ? [] : [{ whole: plain[1]!, fraction: plain[2] ?? '' }]
@@ -71,19 +71,19 @@ function readingsOf(text: string): Reading[] {
 }
 
 /** @returns null if the number has more decimal places than the field allows */
-function valueOf({ whole, fraction }: Reading, places: number): bigint | null {
-  const kept = fraction.replace(/0+$/, '')
-  return kept.length > places ? null : BigInt(whole + kept.padEnd(places, '0'))
+function toScaledInteger({ whole, fraction }: Interpretation, places: number): bigint | null {
+  const significant = fraction.replace(/0+$/, '')
+  return significant.length > places ? null : BigInt(whole + significant.padEnd(places, '0'))
 }
 
 /**
  * Formats a value so that `parseNumber` reads it back unambiguously, such as `2.5` or `1000`. It
  * writes `1.2340` because `1.234` could also mean 1234.
  */
-export function plainNumber(value: bigint, places: number): string {
+export function formatForInput(value: bigint, places: number): string {
   const digits = String(value).padStart(places + 1, '0')
   const whole = digits.slice(0, digits.length - places)
   const fraction = digits.slice(digits.length - places).replace(/0+$/, '')
   if (fraction === '') return whole
-  return `${whole}.${fraction}${fraction.length === THOUSANDTHS && whole.length <= 3 && whole !== '0' ? '0' : ''}`
+  return `${whole}.${fraction}${fraction.length === DECIMAL_PLACES && whole.length <= 3 && whole !== '0' ? '0' : ''}`
 }

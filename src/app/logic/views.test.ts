@@ -1,29 +1,29 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView, Candidate, EventView, NodeInfoView, PeerView, Status, StorageView } from '../../bridge/views'
 import { conditionText } from '../i18n/conditions'
-import { ROOM_RELAYS } from '../routes'
+import { MAX_ROOM_RELAYS } from '../routes'
 import { FakeNetwork } from '../testing/fakeBackend'
-import { shownStatus } from './blockStatus'
+import { displayStatus } from './blockStatus'
 import { conditionOf, type ConditionInput } from './condition'
-import { FEED_ROWS, feedRows, isNews, linkParts, sayings } from './feed'
+import { MAX_FEED_ROWS, feedRows, shouldAnnounce, linkParts, speechBubbles } from './feed'
 import { byteSize, clockTime, countdown, duration, interval } from './format'
-import { liveNodes, RING_CROWD, ringPlaces } from './ring'
-import { roomRelays } from './roomRelays'
-import { keepRows } from './rows'
+import { liveNodes, RING_CROWD_THRESHOLD, ringPositions } from './ring'
+import { inviteRelays } from './roomRelays'
+import { reuseUnchangedRows } from './rows'
 import { blocksWonBy, matchingBlocks } from './search'
 
 const slices = new FakeNetwork(4).slices()
 
 describe('conditionOf', () => {
   const peer = (finalHeight: number): PeerView => ({ ...slices.peers[0]!, finalHeight })
-  const input = (change: Partial<ConditionInput> & { statusOf?: Partial<Status> } = {}): ConditionInput => ({
-    status: { ...slices.status, ...change.statusOf },
+  const input = (change: Partial<ConditionInput> & { statusOverrides?: Partial<Status> } = {}): ConditionInput => ({
+    status: { ...slices.status, ...change.statusOverrides },
     chain: slices.chain,
     peers: slices.peers,
     storage: slices.storage,
     validation: slices.info.validation,
     browserOnline: true,
-    lonelyMs: 0,
+    noPeersMs: 0,
     sleptMs: 0,
     missingInPause: null,
     ...change
@@ -40,33 +40,33 @@ describe('conditionOf', () => {
       height: 7
     })
   })
-  it('reports a node without peers as alone', () => expect(kind({ peers: [], statusOf: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
+  it('reports a node without peers as alone', () => expect(kind({ peers: [], statusOverrides: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
   it('reports the present, total and needed weight when there is no quorum', () =>
-    expect(conditionOf(input({ statusOf: { quorum } }))).toEqual({ kind: 'no-quorum', present: 3, weight: 7, needed: 5 }))
+    expect(conditionOf(input({ statusOverrides: { quorum } }))).toEqual({ kind: 'no-quorum', present: 3, weight: 7, needed: 5 }))
   it('reports a pause before storage problems, which only some screens show', () =>
-    expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOf: { quorum } }))).toEqual({ kind: 'paused', missing: ['Ada'] }))
-  it('reports no problem when exactly a quorum is present', () => expect(kind({ statusOf: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
+    expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({ kind: 'paused', missing: ['Ada'] }))
+  it('reports no problem when exactly a quorum is present', () => expect(kind({ statusOverrides: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
   it('reports that a room with enough validators is waiting for its authority', () => {
-    const statusOf = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
-    expect(conditionOf(input({ statusOf }))).toEqual({ kind: 'called', reason: statusOf.reason })
+    const statusOverrides = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
+    expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called', reason: statusOverrides.reason })
   })
   it('reports a stalled light node with or without peers, but reports a missing quorum first', () => {
-    const statusOf = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const
-    expect(kind({ statusOf })).toBe('standstill')
-    expect(kind({ statusOf, peers: [] })).toBe('standstill')
-    expect(kind({ statusOf: { ...statusOf, quorum } })).toBe('no-quorum')
-    expect(kind({ statusOf: { ...statusOf, stalledSince: null } })).toBe('fine')
+    const statusOverrides = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const
+    expect(kind({ statusOverrides })).toBe('standstill')
+    expect(kind({ statusOverrides, peers: [] })).toBe('standstill')
+    expect(kind({ statusOverrides: { ...statusOverrides, quorum } })).toBe('no-quorum')
+    expect(kind({ statusOverrides: { ...statusOverrides, stalledSince: null } })).toBe('fine')
   })
   it('reports offline only when no peer is connected either', () => {
     expect(kind({ browserOnline: false })).toBe('fine')
-    expect(conditionOf(input({ browserOnline: false, peers: [], lonelyMs: 120_000 }))).toEqual({ kind: 'offline', sinceMs: 120_000 })
+    expect(conditionOf(input({ browserOnline: false, peers: [], noPeersMs: 120_000 }))).toEqual({ kind: 'offline', sinceMs: 120_000 })
   })
   it('reports clock skew of a minute or more, with the lowest priority', () => {
-    const statusOf = { roomAheadMs: 600_000 }
-    expect(conditionOf(input({ statusOf }))).toEqual({ kind: 'clock', roomAheadMs: 600_000 })
-    expect(kind({ statusOf: { roomAheadMs: -60_000 } })).toBe('clock')
-    expect(kind({ statusOf: { roomAheadMs: 59_999 } })).toBe('fine')
-    expect(kind({ statusOf: { ...statusOf, quorum } })).toBe('no-quorum')
+    const statusOverrides = { roomAheadMs: 600_000 }
+    expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'clock', roomAheadMs: 600_000 })
+    expect(kind({ statusOverrides: { roomAheadMs: -60_000 } })).toBe('clock')
+    expect(kind({ statusOverrides: { roomAheadMs: 59_999 } })).toBe('fine')
+    expect(kind({ statusOverrides: { ...statusOverrides, quorum } })).toBe('no-quorum')
     expect(conditionText.clock(600_000, false)).toMatch(/^This computer’s clock is 10 minutes behind the room’s[.]/)
     expect(conditionText.clock(-7_200_000, true)).toMatch(/^This phone’s clock is 2 hours ahead of the room’s[.]/)
   })
@@ -83,15 +83,15 @@ describe('conditionOf', () => {
   })
   it('reports state sync progress with part counts, bytes and time remaining', () => {
     const syncing = { phase: 'fetching' as const, height: 129, done: 12, total: 40, bytes: 84_000, peers: 3, etaMs: 2300 }
-    expect(conditionOf(input({ statusOf: { syncing, reasonCode: 'syncing' } }))).toEqual({ kind: 'fetching', sync: syncing })
+    expect(conditionOf(input({ statusOverrides: { syncing, reasonCode: 'syncing' } }))).toEqual({ kind: 'fetching', sync: syncing })
     expect(conditionText.fetching(syncing)).toBe('Fetching the state after block 129: 12 of 40 parts checked (84.0 kB) from 3 peers, about 2 s left.')
     expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe('Far behind: checking the certificates of a newer state.')
   })
-  it('reports syncing before storage problems', () => expect(kind({ storage: memory, statusOf: { reasonCode: 'syncing' } })).toBe('syncing'))
+  it('reports syncing before storage problems', () => expect(kind({ storage: memory, statusOverrides: { reasonCode: 'syncing' } })).toBe('syncing'))
 })
 
 describe('speechBubbles', () => {
-  const event = (at: number, agent: string, says?: string): EventView => ({
+  const event = (at: number, agent: string, speech?: string): EventView => ({
     seq: at,
     at,
     kind: 'social',
@@ -99,26 +99,26 @@ describe('speechBubbles', () => {
     height: 1,
     hash: null,
     agents: [agent],
-    ...(says === undefined ? {} : { says })
+    ...(speech === undefined ? {} : { says: speech })
   })
   it('returns each agent’s latest message for a few seconds', () => {
     const events = [event(1000, 'a', 'Allies?'), event(2000, 'b', 'Hm.'), event(3000, 'a', 'Nice one!'), event(4000, 'c')]
-    expect([...sayings(events, 5000)]).toEqual([
+    expect([...speechBubbles(events, 5000)]).toEqual([
       ['a', 'Nice one!'],
       ['b', 'Hm.']
     ])
-    expect([...sayings(events, 12_500).keys()]).toEqual(['a'])
+    expect([...speechBubbles(events, 12_500).keys()]).toEqual(['a'])
   })
 })
 
 describe('ring layout', () => {
   it('places nodes on the unit circle and leaves the top free', () => {
     for (const count of [1, 2, 5, 6, 48]) {
-      const places = ringPlaces(count)
-      expect(places).toHaveLength(count)
-      for (const place of places) {
-        expect(Math.hypot(place.x, place.y)).toBeCloseTo(1)
-        expect(Math.hypot(place.x, place.y + 1)).toBeGreaterThan(0.05)
+      const positions = ringPositions(count)
+      expect(positions).toHaveLength(count)
+      for (const position of positions) {
+        expect(Math.hypot(position.x, position.y)).toBeCloseTo(1)
+        expect(Math.hypot(position.x, position.y + 1)).toBeGreaterThan(0.05)
       }
     }
   })
@@ -142,7 +142,7 @@ describe('ring layout', () => {
       agent('amy', { online: true })
     ]
     expect(liveNodes(agents, [], slices.status).map(node => node.name)).toEqual(['me', 'amy', 'gone', 'phone', 'zoe'])
-    const crowd = [...agents, ...Array.from({ length: RING_CROWD }, (_, i) => agent(`zz${i}`, {}))]
+    const crowd = [...agents, ...Array.from({ length: RING_CROWD_THRESHOLD }, (_, i) => agent(`zz${i}`, {}))]
     expect(
       liveNodes(crowd, [], slices.status)
         .slice(0, 5)
@@ -152,9 +152,9 @@ describe('ring layout', () => {
 
   it('includes this tab’s agent before it is registered on the chain', () => {
     const others = slices.agents.filter(({ mine }) => !mine)
-    const [me, ...rest] = liveNodes(others, [], slices.status)
+    const [me, ...otherNodes] = liveNodes(others, [], slices.status)
     expect(me).toMatchObject({ publicKey: slices.status.publicKey, name: slices.status.name, mine: true, online: true })
-    expect(rest).toHaveLength(others.length)
+    expect(otherNodes).toHaveLength(others.length)
   })
 
   it('matches a node to its peer connection by public key', () => {
@@ -165,12 +165,12 @@ describe('ring layout', () => {
 })
 
 describe('displayStatus', () => {
-  const line = [{ proposer: 'p', disqualified: true }] as Candidate[]
+  const ranking = [{ proposer: 'p', disqualified: true }] as Candidate[]
   it('is fault for a block whose proposer equivocated, unless the block is final', () => {
-    expect(shownStatus({ status: 'proposed', proposer: 'p' }, line)).toBe('fault')
-    expect(shownStatus({ status: 'final', proposer: 'p' }, line)).toBe('final')
-    expect(shownStatus({ status: 'stale', proposer: 'q' }, line)).toBe('stale')
-    expect(shownStatus({ status: 'notarised', proposer: 'p' }, undefined)).toBe('notarised')
+    expect(displayStatus({ status: 'proposed', proposer: 'p' }, ranking)).toBe('fault')
+    expect(displayStatus({ status: 'final', proposer: 'p' }, ranking)).toBe('final')
+    expect(displayStatus({ status: 'stale', proposer: 'q' }, ranking)).toBe('stale')
+    expect(displayStatus({ status: 'notarised', proposer: 'p' }, undefined)).toBe('notarised')
   })
 })
 
@@ -197,14 +197,14 @@ describe('event feed', () => {
         Array.from({ length: 500 }, (_, i) => event(i, 'final')),
         'all'
       )
-    ).toHaveLength(FEED_ROWS)
+    ).toHaveLength(MAX_FEED_ROWS)
   })
 
   it('announces recent wins and faults, but not old or routine events', () => {
-    expect(isNews(event(1, 'won'), 1500)).toBe(true)
-    expect(isNews(event(1, 'no-quorum'), 1500)).toBe(true)
-    expect(isNews(event(1, 'won'), 60_000)).toBe(false)
-    expect(isNews(event(1, 'final'), 1500)).toBe(false)
+    expect(shouldAnnounce(event(1, 'won'), 1500)).toBe(true)
+    expect(shouldAnnounce(event(1, 'no-quorum'), 1500)).toBe(true)
+    expect(shouldAnnounce(event(1, 'won'), 60_000)).toBe(false)
+    expect(shouldAnnounce(event(1, 'final'), 1500)).toBe(false)
   })
 
   it('links the block number in the text without matching part of a longer number', () => {
@@ -234,7 +234,7 @@ describe('reuseUnchangedRows', () => {
       { id: 'a', n: 1 },
       { id: 'b', n: 1 }
     ]
-    const after = keepRows(
+    const after = reuseUnchangedRows(
       before,
       [
         { id: 'b', n: 2 },
@@ -275,7 +275,7 @@ describe('block search', () => {
 describe('inviteRelays', () => {
   const info = (relays: NodeInfoView['relays']): NodeInfoView => ({ ...slices.info, relays })
   it('lists connected relays first and omits failed and duplicate relays', () => {
-    const relays = roomRelays(
+    const relays = inviteRelays(
       ['/link', '/dead'],
       ['/server'],
       info([
@@ -288,10 +288,10 @@ describe('inviteRelays', () => {
   })
   it('limits the list so that the link fits in a QR code', () =>
     expect(
-      roomRelays(
+      inviteRelays(
         Array.from({ length: 40 }, (_, i) => `/${i}`),
         [],
         null
       )
-    ).toHaveLength(ROOM_RELAYS))
+    ).toHaveLength(MAX_ROOM_RELAYS))
 })

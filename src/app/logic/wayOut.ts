@@ -6,9 +6,9 @@ import type { AgentView, Status } from '../../bridge/views'
 import type { Condition } from './condition'
 import { absentAuthority } from './governance'
 
-export type WayOut = 'reload' | 'reconnect' | 'force-restart' | 'open-tab' | 'new-room' | 'invite' | 'save-key' | 'storage'
+export type Remedy = 'reload' | 'reconnect' | 'force-restart' | 'open-tab' | 'new-room' | 'invite' | 'save-key' | 'storage'
 
-export interface Place {
+export interface RemedyContext {
   status: Status
   agents: readonly AgentView[]
   /** Whether the room has no server and exists only in this browser's tabs. */
@@ -16,7 +16,7 @@ export interface Place {
 }
 
 /** @returns the remedies, best first */
-export function waysOut({ kind }: Condition, { status, agents, ownNetwork }: Place): WayOut[] {
+export function remediesFor({ kind }: Condition, { status, agents, ownNetwork }: RemedyContext): Remedy[] {
   const { authority } = status.room
   switch (kind) {
     case 'state-mismatch':
@@ -27,7 +27,7 @@ export function waysOut({ kind }: Condition, { status, agents, ownNetwork }: Pla
     case 'no-quorum':
       return ownNetwork ? ['open-tab'] : []
     case 'paused': {
-      const restart: WayOut[] = authority?.mine === true && status.role !== 'light' ? ['force-restart'] : []
+      const restart: Remedy[] = authority?.mine === true && status.role !== 'light' ? ['force-restart'] : []
       return ownNetwork ? ['open-tab', ...restart, 'new-room'] : restart
     }
     // In a browser-only room, the next tab takes over the identity of the missing authority.

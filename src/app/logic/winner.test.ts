@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BlockView, Candidate } from '../../bridge/views'
-import { storyText } from './storyText'
+import { winnerText } from './storyText'
 import { decidedHead, winnerStory } from './winner'
 
 const candidate = (rank: number, name: string, ticket: string, more: Partial<Candidate> = {}): Candidate => ({
@@ -15,65 +15,65 @@ const candidate = (rank: number, name: string, ticket: string, more: Partial<Can
   mine: false,
   ...more
 })
-const madeBy = (c: Candidate) => ({ proposer: c.proposer, proposerName: c.name })
+const proposedBy = (c: Candidate) => ({ proposer: c.proposer, proposerName: c.name })
 
 const moth = candidate(0, 'Moth', '03a1bc00')
 const fern = candidate(1, 'Fern', '9f2e0000')
 const ash = candidate(2, 'Ash', 'c0000000')
 
 const MIDNIGHT = { family: 'midnight', mode: 'lowestHash' }
-const by = (family: string, mode = '') => ({ family, mode })
+const rulesFor = (family: string, mode = '') => ({ family, mode })
 
 describe('explaining why a block won (R1)', () => {
   it('addresses the user as "you" only in a live network', () => {
     const me = { ...moth, mine: true }
-    expect(storyText([me, fern], madeBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
-    expect(storyText([], { ...madeBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe('A checkpoint made Moth’s block final.')
-    expect(storyText([me, fern], madeBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
+    expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
+    expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe('A checkpoint made Moth’s block final.')
+    expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
 
   it('mentions the user’s rank only in modes where rank matters', () => {
     const me = { ...ash, mine: true }
-    expect(storyText([moth, fern, me], madeBy(moth), MIDNIGHT, true)).toBe('Moth drew the smallest ticket and won; you were third.')
-    expect(storyText([moth, fern, me], madeBy(moth), by('midnight', 'firstToQuorum'), true)).toBe('Moth’s block was the first to reach enough voters.')
+    expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe('Moth drew the smallest ticket and won; you were third.')
+    expect(winnerText([moth, fern, me], proposedBy(moth), rulesFor('midnight', 'firstToQuorum'), true)).toBe('Moth’s block was the first to reach enough voters.')
   })
 
   it('reports the position in the ranking rather than the raw rank, which can have gaps', () => {
     const me = { ...candidate(9, 'Wren', ''), mine: true }
-    expect(storyText([candidate(2, 'Moth', ''), me], madeBy(moth), by('spacetime'), true)).toBe('Moth’s proof came closest to the challenge; you were second.')
+    expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe('Moth’s proof came closest to the challenge; you were second.')
   })
 
   it('names the skipped proposers when a lower-ranked proposer wins', () => {
-    expect(storyText([moth, fern, ash], madeBy(ash), MIDNIGHT, false)).toBe('Ash won from behind: Moth and Fern, earlier in line, sent no block in time.')
+    expect(winnerText([moth, fern, ash], proposedBy(ash), MIDNIGHT, false)).toBe('Ash won from behind: Moth and Fern, earlier in line, sent no block in time.')
   })
 
   it('names two skipped proposers and counts the others', () => {
     const last = candidate(3, 'Wren', 'd0000000')
-    expect(storyText([moth, fern, ash, last], madeBy(last), MIDNIGHT, false)).toContain('Moth, Fern and 1 more')
+    expect(winnerText([moth, fern, ash, last], proposedBy(last), MIDNIGHT, false)).toContain('Moth, Fern and 1 more')
   })
 
   it('mentions no rival when there was only one candidate', () => {
-    expect(storyText([moth], madeBy(moth), MIDNIGHT, false)).toBe('Moth was the only one in line.')
+    expect(winnerText([moth], proposedBy(moth), MIDNIGHT, false)).toBe('Moth was the only one in line.')
   })
 
   it('reports unknown if the winner is not in the known ranking', () => {
-    expect(winnerStory([], madeBy(moth))).toEqual({ kind: 'unknown', proposerName: 'Moth' })
-    expect(winnerStory([fern], madeBy(moth)).kind).toBe('unknown')
+    expect(winnerStory([], proposedBy(moth))).toEqual({ kind: 'unknown', proposerName: 'Moth' })
+    expect(winnerStory([fern], proposedBy(moth)).kind).toBe('unknown')
   })
 
   it('uses each family’s own wording', () => {
-    const line = [moth, fern]
+    const ranking = [moth, fern]
     const stories = ['chaos', 'midnight', 'spacetime', 'vision'].map(family => [
-      storyText(
-        line.map(each => (family === 'spacetime' ? { ...each, ticket: '' } : each)),
-        madeBy(moth),
-        by(family),
+      winnerText(
+        ranking.map(each => (family === 'spacetime' ? { ...each, ticket: '' } : each)),
+        proposedBy(moth),
+        rulesFor(family),
         false
       ),
-      storyText(
-        line.map(each => (family === 'spacetime' ? { ...each, ticket: '' } : each)),
-        madeBy(fern),
-        by(family),
+      winnerText(
+        ranking.map(each => (family === 'spacetime' ? { ...each, ticket: '' } : each)),
+        proposedBy(fern),
+        rulesFor(family),
         false
       )
     ])
@@ -86,7 +86,7 @@ describe('explaining why a block won (R1)', () => {
   })
 
   it('mentions tickets in the spacetime family while no space is registered', () => {
-    expect(storyText([moth, fern], madeBy(moth), by('spacetime', 'proofOfSpace'), false)).toBe('Moth drew the smallest ticket and won.')
+    expect(winnerText([moth, fern], proposedBy(moth), rulesFor('spacetime', 'proofOfSpace'), false)).toBe('Moth drew the smallest ticket and won.')
   })
 })
 

@@ -6,7 +6,7 @@ import type { BlockView, Candidate } from '../../bridge/views'
 
 export type WinnerStory =
   /** The top-ranked proposer won. `ranking` lists all candidates by rank. */
-  | { kind: 'first'; winner: Candidate; line: readonly Candidate[] }
+  | { kind: 'first'; winner: Candidate; ranking: readonly Candidate[] }
   /** The winner was the only candidate. */
   | { kind: 'only'; winner: Candidate }
   /**
@@ -21,12 +21,12 @@ export type Winner = Pick<BlockView, 'proposer' | 'proposerName' | 'checkpointHe
 
 /** @param candidates the proposer ranking at the block's height, in any order */
 export function winnerStory(candidates: readonly Candidate[], block: Winner): WinnerStory {
-  const line = [...candidates].sort((a, b) => a.rank - b.rank)
-  const place = line.findIndex(c => c.proposer === block.proposer)
-  const winner = line[place]
+  const ranking = [...candidates].sort((a, b) => a.rank - b.rank)
+  const position = ranking.findIndex(c => c.proposer === block.proposer)
+  const winner = ranking[position]
   if (!winner) return { kind: 'unknown', proposerName: block.proposerName }
-  if (place > 0) return { kind: 'fallback', winner, skipped: line.slice(0, place) }
-  return line.length === 1 ? { kind: 'only', winner } : { kind: 'first', winner, line }
+  if (position > 0) return { kind: 'fallback', winner, skipped: ranking.slice(0, position) }
+  return ranking.length === 1 ? { kind: 'only', winner } : { kind: 'first', winner, ranking }
 }
 
 /**

@@ -14,7 +14,7 @@ interface Hue {
   deep: string
 }
 
-export interface Mark extends Hue {
+export interface Avatar extends Hue {
   outline: Outline
   /** Whether the mouth is open. This distinguishes the second use of an outline from the first. */
   mouth: boolean
@@ -32,20 +32,20 @@ const HUES: readonly Hue[] = [
 ]
 
 /** Every outline in every colour, with the mouth closed and open. */
-export const MARKS: readonly Mark[] = HUES.flatMap((_, turn) =>
-  [false, true].flatMap(mouth => OUTLINES.map((outline, i): Mark => ({ outline, mouth, ...HUES[(i + 3 * turn + Number(mouth)) % HUES.length]! })))
+export const AVATARS: readonly Avatar[] = HUES.flatMap((_, rotation) =>
+  [false, true].flatMap(mouth => OUTLINES.map((outline, i): Avatar => ({ outline, mouth, ...HUES[(i + 3 * rotation + Number(mouth)) % HUES.length]! })))
 )
 
 /** @param joinIndex the node's zero-based position in the room's join order */
-export const markAt = (place: number): Mark => MARKS[place % MARKS.length]!
+export const avatarAt = (joinIndex: number): Avatar => AVATARS[joinIndex % AVATARS.length]!
 
 /**
  * Derives an avatar from the public key of a node that is unknown in this room, so that it looks
  * the same on every device.
  * @param publicKey an Ed25519 key in lower-case hex; a value that is not hex gets the first avatar
  */
-export function markOfStranger(publicKey: Hex): Mark {
+export function fallbackAvatar(publicKey: Hex): Avatar {
   // The last bits of an Ed25519 public key are effectively random.
   const tail = Number.parseInt(publicKey.slice(-8), 16)
-  return markAt(Number.isNaN(tail) ? 0 : tail)
+  return avatarAt(Number.isNaN(tail) ? 0 : tail)
 }

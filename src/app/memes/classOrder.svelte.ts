@@ -2,9 +2,9 @@
  * The teacher's moderation settings for the whole class: which memes are hidden, and whether
  * publishing is turned off.
  */
-class ClassOrder {
+class ClassModeration {
   hidden = $state.raw<readonly string[]>([])
   studioLocked = $state(false)
 }
 
-export const classOrder = new ClassOrder()
+export const classModeration = new ClassModeration()

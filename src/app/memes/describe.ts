@@ -20,6 +20,6 @@ export function describeMeme(content: MemeContentView): string {
   const scene =
     template === 0 ? describe.plainGround(PALETTE[ground]?.[0] ?? '') : art === null ? describe.unknownTemplate : describe.scene(art.name, art.scene)
   const strokes = layers.filter(({ kind }) => kind === 'stroke').length
-  const named = layers.filter(({ kind }) => kind !== 'stroke').map(layerName)
-  return [scene, ...named, ...(strokes > 0 ? [describe.strokes(strokes)] : [])].join('. ') + '.'
+  const layerNames = layers.filter(({ kind }) => kind !== 'stroke').map(layerName)
+  return [scene, ...layerNames, ...(strokes > 0 ? [describe.strokes(strokes)] : [])].join('. ') + '.'
 }

@@ -3,7 +3,7 @@
  * an older build or the user may have stored something else under the same key.
  */
 import type { MemeLayer, MemePicture, TextStyle } from '../../bridge/memes'
-import { recall, remember, whenWritten } from '../state/remembered'
+import { loadJson, saveJson, onStorageChange } from '../state/remembered'
 import { LAYERS_MAX } from './edit'
 
 export type MemeKind = 'picture' | 'text' | 'ascii'
@@ -23,24 +23,24 @@ export interface Draft {
 const STORAGE_KEY = 'quorumble.meme-draft'
 const STYLES: readonly TextStyle[] = ['bold', 'outlined', 'mono', 'plate']
 
-const isWhole = (value: unknown): value is number => Number.isInteger(value)
+const isInteger = (value: unknown): value is number => Number.isInteger(value)
 const isText = (value: unknown): value is string => typeof value === 'string' && value.length <= 4096
-const isTexts = (value: unknown): value is string[] => Array.isArray(value) && value.length <= 8 && value.every(isText)
+const isTextList = (value: unknown): value is string[] => Array.isArray(value) && value.length <= 8 && value.every(isText)
 
 function isLayer(value: unknown): value is MemeLayer {
   if (typeof value !== 'object' || value === null) return false
   const layer = value as Record<string, unknown>
-  if (![layer.x, layer.y, layer.size, layer.turn, layer.colour].every(isWhole)) return false
+  if (![layer.x, layer.y, layer.size, layer.turn, layer.colour].every(isInteger)) return false
   if (layer.kind === 'text') return isText(layer.text) && STYLES.some(style => style === layer.style)
-  if (layer.kind === 'sticker') return isWhole(layer.sticker)
-  return layer.kind === 'stroke' && Array.isArray(layer.steps) && layer.steps.length > 0 && layer.steps.length % 2 === 0 && layer.steps.every(isWhole)
+  if (layer.kind === 'sticker') return isInteger(layer.sticker)
+  return layer.kind === 'stroke' && Array.isArray(layer.steps) && layer.steps.length > 0 && layer.steps.length % 2 === 0 && layer.steps.every(isInteger)
 }
 
 function isPicture(value: unknown): value is MemePicture {
   const picture = value as Partial<MemePicture> | null | undefined
   return (
-    isWhole(picture?.template) &&
-    isWhole(picture.ground) &&
+    isInteger(picture?.template) &&
+    isInteger(picture.ground) &&
     Array.isArray(picture.layers) &&
     picture.layers.length <= LAYERS_MAX &&
     picture.layers.every(isLayer)
@@ -49,15 +49,15 @@ function isPicture(value: unknown): value is MemePicture {
 
 /** Returns the saved draft, or null if there is none or it is malformed. */
 export function readDraft(storage: Storage | null): Draft | null {
-  const raw = recall(storage, STORAGE_KEY) as Partial<Draft> | null
+  const raw = loadJson(storage, STORAGE_KEY) as Partial<Draft> | null
   if (raw === null || !isPicture(raw.picture) || !(raw.kind === 'picture' || raw.kind === 'text' || raw.kind === 'ascii')) return null
-  if (![raw.text, raw.ascii, raw.caption].every(isText) || !isTexts(raw.tags) || !isTexts(raw.targets)) return null
+  if (![raw.text, raw.ascii, raw.caption].every(isText) || !isTextList(raw.tags) || !isTextList(raw.targets)) return null
   return raw.parent === null || isText(raw.parent) ? (raw as Draft) : null
 }
 
 /** Calls `listener` when another tab saves a draft. Returns a function that unsubscribes. */
-export const whenDraftKept = (then: () => void): (() => void) => whenWritten(STORAGE_KEY, then)
+export const onDraftSaved = (listener: () => void): (() => void) => onStorageChange(STORAGE_KEY, listener)
 
-export function keepDraft(storage: Storage | null, draft: Draft): void {
-  remember(storage, STORAGE_KEY, draft)
+export function saveDraft(storage: Storage | null, draft: Draft): void {
+  saveJson(storage, STORAGE_KEY, draft)
 }

@@ -3,20 +3,20 @@ import { describe, expect, it } from 'vitest'
 import type { MemePicture } from '../../bridge/memes'
 import { MAX_LAYER_BYTES, MAX_LAYERS } from '../../core/limits'
 import { CANVAS, LAYER_SIZES, LAYER_STICKER, LAYER_STROKE, LAYER_TEXT, LAYER_TEXT_RULE, ORIGIN, PALETTE_SIZE, STROKE_STEP } from '../../core/memes/recipe'
-import { textFault } from '../../core/memes/text'
+import { checkMemeText } from '../../core/memes/text'
 import { PALETTE } from './art/shapes'
 import { STICKERS } from './art/stickers'
 import { TEMPLATES, templateOf } from './art/templates'
-import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, reorderLayer, SIZES, strokeOf } from './edit'
-import { pointsOf, STEP, UNITS } from './painter'
+import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, reorderLayer, LAYER_SIZE_RANGES, strokeFromPoints } from './edit'
+import { strokePointsOf, GRID_STEP_UNITS, CANVAS_UNITS } from './painter'
 
 const EMPTY: MemePicture = { template: 0, ground: 1, layers: [] }
 const sticker = (x: number): MemePicture['layers'][number] => ({ kind: 'sticker', x, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 })
 
 describe('studio limits and artwork', () => {
   it('uses the same limits as the recipe encoding', () => {
-    expect({ UNITS, STEP, LAYERS_MAX, colours: PALETTE.length }).toEqual({ UNITS: CANVAS, STEP: STROKE_STEP, LAYERS_MAX: MAX_LAYERS, colours: PALETTE_SIZE })
-    expect(SIZES).toEqual({ text: LAYER_SIZES[LAYER_TEXT], sticker: LAYER_SIZES[LAYER_STICKER], stroke: LAYER_SIZES[LAYER_STROKE] })
+    expect({ UNITS: CANVAS_UNITS, STEP: GRID_STEP_UNITS, LAYERS_MAX, colours: PALETTE.length }).toEqual({ UNITS: CANVAS, STEP: STROKE_STEP, LAYERS_MAX: MAX_LAYERS, colours: PALETTE_SIZE })
+    expect(LAYER_SIZE_RANGES).toEqual({ text: LAYER_SIZES[LAYER_TEXT], sticker: LAYER_SIZES[LAYER_STICKER], stroke: LAYER_SIZES[LAYER_STROKE] })
   })
 
   it('offers at least eight templates and twelve stickers, all with unique IDs', () => {
@@ -29,18 +29,18 @@ describe('studio limits and artwork', () => {
   it('gives every template placeholder a text and size that the chain accepts', () => {
     for (const { id, slots } of TEMPLATES)
       for (const slot of slots) {
-        expect(textFault(slot.hint, LAYER_TEXT_RULE), `${id}: ${slot.hint}`).toBeNull()
-        expect(slot.size).toBeGreaterThanOrEqual(SIZES.text[0])
-        expect(slot.size).toBeLessThanOrEqual(SIZES.text[1])
+        expect(checkMemeText(slot.hint, LAYER_TEXT_RULE), `${id}: ${slot.hint}`).toBeNull()
+        expect(slot.size).toBeGreaterThanOrEqual(LAYER_SIZE_RANGES.text[0])
+        expect(slot.size).toBeLessThanOrEqual(LAYER_SIZE_RANGES.text[1])
       }
   })
 })
 
 describe('picture edits', () => {
   it('clamps any change to a layer to the values that a recipe can hold', () => {
-    const wild = fc.double({ min: -1e6, max: 1e6, noNaN: true })
+    const anyNumber = fc.double({ min: -1e6, max: 1e6, noNaN: true })
     fc.assert(
-      fc.property(wild, wild, wild, wild, (x, y, size, turn) => {
+      fc.property(anyNumber, anyNumber, anyNumber, anyNumber, (x, y, size, turn) => {
         const layer = changeLayer(addLayer(EMPTY, sticker(0)), 0, { x, y, size, turn }).layers[0]!
         for (const value of [layer.x, layer.y, layer.size, layer.turn]) expect(Number.isInteger(value)).toBe(true)
         for (const value of [layer.x, layer.y]) {
@@ -69,11 +69,11 @@ describe('picture edits', () => {
 
   it('removes only the unedited placeholders when the template changes', () => {
     const [first, second] = [templateOf(1)!, templateOf(3)!]
-    const begun = addLayer(applyTemplate(EMPTY, first, null), sticker(7))
-    expect(begun.layers).toHaveLength(first.slots.length + 1)
-    const changed = applyTemplate(begun, second, first)
+    const initial = addLayer(applyTemplate(EMPTY, first, null), sticker(7))
+    expect(initial.layers).toHaveLength(first.slots.length + 1)
+    const changed = applyTemplate(initial, second, first)
     expect(changed.layers).toHaveLength(second.slots.length + 1)
-    const edited = changeLayer(begun, 0, { text: 'mine' })
+    const edited = changeLayer(initial, 0, { text: 'mine' })
     expect(applyTemplate(edited, second, first).layers.map(layer => (layer.kind === 'text' ? layer.text : layer.kind))).toEqual(['mine', 'sticker'])
   })
 })
@@ -84,15 +84,15 @@ describe('freehand strokes', () => {
   it('encodes a line as signed bytes that fit in one layer and end within one grid step of its last point', () => {
     fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 40 }), points => {
-        const stroke = strokeOf(points, 20, 3)!
+        const stroke = strokeFromPoints(points, 20, 3)!
         expect(stroke.steps.every(step => Number.isInteger(step) && step >= -128 && step <= 127)).toBe(true)
         expect(stroke.steps.length % 2).toBe(0)
         expect(stroke.steps.length).toBeLessThanOrEqual(MAX_LAYER_BYTES)
-        const [x, y] = pointsOf(stroke.steps).at(-1)!
+        const [x, y] = strokePointsOf(stroke.steps).at(-1)!
         const [lastX, lastY] = points.at(-1)!
         if (stroke.steps.length > 2) {
-          expect(Math.abs(stroke.x + x - lastX)).toBeLessThanOrEqual(STEP)
-          expect(Math.abs(stroke.y + y - lastY)).toBeLessThanOrEqual(STEP)
+          expect(Math.abs(stroke.x + x - lastX)).toBeLessThanOrEqual(GRID_STEP_UNITS)
+          expect(Math.abs(stroke.y + y - lastY)).toBeLessThanOrEqual(GRID_STEP_UNITS)
         }
       })
     )
@@ -100,6 +100,6 @@ describe('freehand strokes', () => {
 
   it('reduces a straight line of a thousand points to at most two segments', () => {
     const points = Array.from({ length: 1000 }, (_, i) => [100 + i * 0.4, 200 + i * 0.2] as const)
-    expect(strokeOf(points, 20, 3)!.steps.length).toBeLessThanOrEqual(4)
+    expect(strokeFromPoints(points, 20, 3)!.steps.length).toBeLessThanOrEqual(4)
   })
 })

@@ -4,68 +4,68 @@
  * example between a teacher and a class.
  */
 import type { Result } from '../../bridge/api'
-import { pastedJson } from '../../core/pasted'
-import { recall, remember, whenWritten } from '../state/remembered'
-import { classOrder } from './classOrder.svelte'
+import { extractPastedJson } from '../../core/pasted'
+import { loadJson, saveJson, onStorageChange } from '../state/remembered'
+import { classModeration } from './classOrder.svelte'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'
 /**
  * The most memes, and separately the most creators, in the list. The oldest entries are dropped
  * first.
  */
-const KEPT = 500
+const MAX_ENTRIES = 500
 /** Identifies the format of an exported list. */
 const FORMAT = 'quorumble-hide-list-1'
 /**
  * The longest list that is parsed. It allows for 500 memes and 500 creators of 64 hex digits each,
  * plus JSON punctuation.
  */
-const MAX_LIST_TEXT = 80_000
-const KEY = /^[0-9a-f]{64}$/
+const MAX_LIST_CHARS = 80_000
+const KEY_PATTERN = /^[0-9a-f]{64}$/
 
-const textsOf = (value: unknown): string[] => (Array.isArray(value) ? value.filter(each => typeof each === 'string').slice(-KEPT) : [])
+const stringsOf = (value: unknown): string[] => (Array.isArray(value) ? value.filter(each => typeof each === 'string').slice(-MAX_ENTRIES) : [])
 
-function readList(text: string): { memes: string[]; creators: string[] } | null {
-  if (text.length > MAX_LIST_TEXT) return null
+function parseList(text: string): { memes: string[]; creators: string[] } | null {
+  if (text.length > MAX_LIST_CHARS) return null
   try {
-    const raw = JSON.parse(pastedJson(text)) as { format?: unknown; memes?: unknown; creators?: unknown } | null
+    const raw = JSON.parse(extractPastedJson(text)) as { format?: unknown; memes?: unknown; creators?: unknown } | null
     if (raw?.format !== FORMAT) return null
-    const [memes, creators] = [textsOf(raw.memes), textsOf(raw.creators)]
-    return [...memes, ...creators].every(key => KEY.test(key)) ? { memes, creators } : null
+    const [memes, creators] = [stringsOf(raw.memes), stringsOf(raw.creators)]
+    return [...memes, ...creators].every(key => KEY_PATTERN.test(key)) ? { memes, creators } : null
   } catch {
     return null
   }
 }
 
-export class Hidden {
+export class HiddenMemes {
   memes = $state.raw<readonly string[]>([])
   creators = $state.raw<readonly string[]>([])
   readonly #storage: Storage | null
 
   constructor(storage: Storage | null) {
     this.#storage = storage
-    this.#read()
+    this.#load()
   }
 
   /** Reloads the list whenever another tab changes it. Returns a function that unsubscribes. */
-  readonly follow = (): (() => void) => whenWritten(STORAGE_KEY, () => this.#read())
+  readonly follow = (): (() => void) => onStorageChange(STORAGE_KEY, () => this.#load())
 
-  #read(): void {
-    const raw = recall(this.#storage, STORAGE_KEY) as { memes?: unknown; creators?: unknown } | null
-    this.memes = textsOf(raw?.memes)
-    this.creators = textsOf(raw?.creators)
+  #load(): void {
+    const raw = loadJson(this.#storage, STORAGE_KEY) as { memes?: unknown; creators?: unknown } | null
+    this.memes = stringsOf(raw?.memes)
+    this.creators = stringsOf(raw?.creators)
   }
 
   has(meme: { id: string; creator: string }): boolean {
-    return this.memes.includes(meme.id) || this.creators.includes(meme.creator) || classOrder.hidden.includes(meme.id)
+    return this.memes.includes(meme.id) || this.creators.includes(meme.creator) || classModeration.hidden.includes(meme.id)
   }
 
   hide(id: string): void {
-    this.#keep([...this.memes, id], this.creators)
+    this.#save([...this.memes, id], this.creators)
   }
 
   mute(creator: string): void {
-    this.#keep(this.memes, [...this.creators, creator])
+    this.#save(this.memes, [...this.creators, creator])
   }
 
   get list(): string {
@@ -77,21 +77,21 @@ export class Hidden {
    * @returns The number of memes and creators added, or a `bad-list` error if `text` is not a valid
    *   list.
    */
-  take(text: string): Result<number> {
-    const list = readList(text)
+  importList(text: string): Result<number> {
+    const list = parseList(text)
     if (list === null) return { ok: false, code: 'bad-list', message: 'This is not a list of hidden memes. Paste the whole text exactly as it was copied.' }
-    const before = this.memes.length + this.creators.length
-    this.#keep([...new Set([...this.memes, ...list.memes])], [...new Set([...this.creators, ...list.creators])])
-    return { ok: true, value: this.memes.length + this.creators.length - before }
+    const countBefore = this.memes.length + this.creators.length
+    this.#save([...new Set([...this.memes, ...list.memes])], [...new Set([...this.creators, ...list.creators])])
+    return { ok: true, value: this.memes.length + this.creators.length - countBefore }
   }
 
   showAll(): void {
-    this.#keep([], [])
+    this.#save([], [])
   }
 
-  #keep(memes: readonly string[], creators: readonly string[]): void {
-    this.memes = memes.slice(-KEPT)
-    this.creators = creators.slice(-KEPT)
-    remember(this.#storage, STORAGE_KEY, { memes: this.memes, creators: this.creators })
+  #save(memes: readonly string[], creators: readonly string[]): void {
+    this.memes = memes.slice(-MAX_ENTRIES)
+    this.creators = creators.slice(-MAX_ENTRIES)
+    saveJson(this.#storage, STORAGE_KEY, { memes: this.memes, creators: this.creators })
   }
 }

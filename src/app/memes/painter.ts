@@ -12,18 +12,18 @@ import { MONO, SANS } from './font'
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
 /** The side length of the canvas in recipe units. Must match `CANVAS` in core/memes/recipe.ts. */
-export const UNITS = 1000
+export const CANVAS_UNITS = 1000
 /**
  * The spacing of the grid on which strokes are drawn. Must match `STROKE_STEP` in
  * core/memes/recipe.ts.
  */
-export const STEP = 4
+export const GRID_STEP_UNITS = 4
 /** The side length of the square in which stickers are defined. */
 const STICKER_UNITS = 100
 const MARGIN = 30
 const LINE_HEIGHT = 1.12
 /** The most lines drawn for one text after wrapping. Further lines would not fit on the canvas. */
-const LINES_MAX = 12
+const MAX_TEXT_LINES = 12
 
 const fonts: Record<TextLayer['style'], (size: number) => string> = {
   bold: size => `800 ${size}px ${SANS}`,
@@ -38,13 +38,13 @@ type TextLayer = Extract<MemeLayer, { kind: 'text' }>
  * Caches parsed paths, because the same few hundred are drawn repeatedly. The fixed set of
  * templates and stickers bounds its size.
  */
-const paths = new Map<string, Path2D>()
+const pathCache = new Map<string, Path2D>()
 
 function pathOf(d: string): Path2D {
-  const known = paths.get(d)
-  if (known) return known
+  const cached = pathCache.get(d)
+  if (cached) return cached
   const path = new Path2D(d)
-  paths.set(d, path)
+  pathCache.set(d, path)
   return path
 }
 
@@ -67,7 +67,7 @@ function paintShapes(context: Context, shapes: readonly Shape[], tint: number): 
 }
 
 /** Wraps text at spaces. A word that is wider than `width` is not broken and gets its own line. */
-function wrap(context: Context, text: string, width: number): string[] {
+function wrapText(context: Context, text: string, width: number): string[] {
   const lines: string[] = []
   for (const paragraph of text.split('\n')) {
     let line = ''
@@ -81,25 +81,25 @@ function wrap(context: Context, text: string, width: number): string[] {
     }
     lines.push(line)
   }
-  return lines.slice(0, LINES_MAX)
+  return lines.slice(0, MAX_TEXT_LINES)
 }
 
 /**
  * Returns the width that a text centred at `x` can use without leaving the canvas, but at least 200
  * units.
  */
-const roomAt = (x: number): number => Math.max(200, 2 * Math.min(Math.max(0, x), UNITS - Math.min(UNITS, x)) - 2 * MARGIN)
+const availableWidthAt = (x: number): number => Math.max(200, 2 * Math.min(Math.max(0, x), CANVAS_UNITS - Math.min(CANVAS_UNITS, x)) - 2 * MARGIN)
 
-function textLayout(context: Context, layer: TextLayer): { lines: string[]; width: number; height: number; room: number } {
+function textLayout(context: Context, layer: TextLayer): { lines: string[]; width: number; height: number; available: number } {
   context.font = fonts[layer.style](layer.size)
-  const room = roomAt(layer.x)
-  const lines = wrap(context, layer.text, room)
+  const available = availableWidthAt(layer.x)
+  const lines = wrapText(context, layer.text, available)
   const widest = Math.max(...lines.map(line => context.measureText(line).width))
-  return { lines, width: Math.min(room, widest), height: lines.length * layer.size * LINE_HEIGHT, room }
+  return { lines, width: Math.min(available, widest), height: lines.length * layer.size * LINE_HEIGHT, available }
 }
 
 function paintText(context: Context, layer: TextLayer): void {
-  const { lines, width, height, room } = textLayout(context, layer)
+  const { lines, width, height, available } = textLayout(context, layer)
   const pad = layer.size * 0.32
   if (layer.style === 'plate') {
     context.fillStyle = colourOf(layer.colour)
@@ -111,13 +111,13 @@ function paintText(context: Context, layer: TextLayer): void {
   context.textBaseline = 'middle'
   context.lineJoin = 'round'
   context.lineWidth = layer.size * 0.2
-  const contrast = contrastOf(layer.colour)
+  const contrast = contrastingColour(layer.colour)
   context.strokeStyle = colourOf(contrast)
   context.fillStyle = colourOf(layer.style === 'plate' ? contrast : layer.colour)
   lines.forEach((text, i) => {
     const y = -height / 2 + (i + 0.5) * layer.size * LINE_HEIGHT
-    if (layer.style === 'outlined') context.strokeText(text, 0, y, room)
-    context.fillText(text, 0, y, room)
+    if (layer.style === 'outlined') context.strokeText(text, 0, y, available)
+    context.fillText(text, 0, y, available)
   })
 }
 
@@ -125,25 +125,25 @@ function paintText(context: Context, layer: TextLayer): void {
  * Returns a palette colour that is legible on `colour`: `INK` on light colours and `PAPER` on dark
  * ones.
  */
-export function contrastOf(colour: number): number {
+export function contrastingColour(colour: number): number {
   const [r, g, b] = [1, 3, 5].map(at => parseInt(colourOf(colour).slice(at, at + 2), 16)) as [number, number, number]
   return r * 299 + g * 587 + b * 114 > 140_000 ? INK : PAPER
 }
 
 /** Returns a stroke's points in canvas units, relative to its first point. */
-export function pointsOf(steps: readonly number[]): [number, number][] {
+export function strokePointsOf(steps: readonly number[]): [number, number][] {
   const points: [number, number][] = [[0, 0]]
   let [x, y] = [0, 0]
   for (let i = 0; i + 1 < steps.length; i += 2) {
-    x += steps[i]! * STEP
-    y += steps[i + 1]! * STEP
+    x += steps[i]! * GRID_STEP_UNITS
+    y += steps[i + 1]! * GRID_STEP_UNITS
     points.push([x, y])
   }
   return points
 }
 
 function paintStroke(context: Context, layer: Extract<MemeLayer, { kind: 'stroke' }>): void {
-  const points = pointsOf(layer.steps)
+  const points = strokePointsOf(layer.steps)
   context.strokeStyle = colourOf(layer.colour)
   context.lineWidth = layer.size
   context.lineCap = 'round'
@@ -184,7 +184,7 @@ function paintLayer(context: Context, layer: MemeLayer): void {
 
 function paintPicture(context: Context, picture: MemePicture): void {
   context.fillStyle = colourOf(picture.ground)
-  context.fillRect(0, 0, UNITS, UNITS)
+  context.fillRect(0, 0, CANVAS_UNITS, CANVAS_UNITS)
   const template = templateOf(picture.template)
   if (template) paintShapes(context, template.shapes, INK)
   for (const layer of picture.layers) paintLayer(context, layer)
@@ -193,18 +193,18 @@ function paintPicture(context: Context, picture: MemePicture): void {
 /** Paints a text or ASCII meme in the largest font size that fits. */
 function paintPlain(context: Context, format: 'text' | 'ascii', text: string): void {
   context.fillStyle = colourOf(format === 'ascii' ? 2 : 15)
-  context.fillRect(0, 0, UNITS, UNITS)
+  context.fillRect(0, 0, CANVAS_UNITS, CANVAS_UNITS)
   context.fillStyle = colourOf(format === 'ascii' ? 8 : INK)
   context.textBaseline = 'middle'
-  const room = UNITS - 4 * MARGIN
+  const available = CANVAS_UNITS - 4 * MARGIN
   for (let size = 110; ; size -= 4) {
     context.font = format === 'ascii' ? `600 ${size}px ${MONO}` : `700 ${size}px ${SANS}`
-    const lines = format === 'ascii' ? text.split('\n') : wrap(context, text, room)
+    const lines = format === 'ascii' ? text.split('\n') : wrapText(context, text, available)
     const width = Math.max(...lines.map(line => context.measureText(line).width))
-    if (size > 14 && (width > room || lines.length * size * LINE_HEIGHT > room || lines.length === LINES_MAX)) continue
+    if (size > 14 && (width > available || lines.length * size * LINE_HEIGHT > available || lines.length === MAX_TEXT_LINES)) continue
     context.textAlign = format === 'ascii' ? 'left' : 'center'
-    const left = format === 'ascii' ? (UNITS - width) / 2 : UNITS / 2
-    lines.forEach((line, i) => context.fillText(line, left, UNITS / 2 + (i - (lines.length - 1) / 2) * size * LINE_HEIGHT))
+    const left = format === 'ascii' ? (CANVAS_UNITS - width) / 2 : CANVAS_UNITS / 2
+    lines.forEach((line, i) => context.fillText(line, left, CANVAS_UNITS / 2 + (i - (lines.length - 1) / 2) * size * LINE_HEIGHT))
     return
   }
 }
@@ -216,14 +216,14 @@ function paintPlain(context: Context, format: 'text' | 'ascii', text: string): v
  */
 export function paintMeme(context: Context, content: MemeContentView, side: number, backdrop: CanvasImageSource | null = null): void {
   context.save()
-  context.setTransform(side / UNITS, 0, 0, side / UNITS, 0, 0)
+  context.setTransform(side / CANVAS_UNITS, 0, 0, side / CANVAS_UNITS, 0, 0)
   context.beginPath()
-  context.rect(0, 0, UNITS, UNITS)
+  context.rect(0, 0, CANVAS_UNITS, CANVAS_UNITS)
   context.clip()
   if (content.format !== 'picture') paintPlain(context, content.format, content.text)
   else if (backdrop === null) paintPicture(context, content.picture)
   else {
-    context.drawImage(backdrop, 0, 0, UNITS, UNITS)
+    context.drawImage(backdrop, 0, 0, CANVAS_UNITS, CANVAS_UNITS)
     for (const layer of content.picture.layers) paintLayer(context, layer)
   }
   context.restore()
@@ -232,7 +232,7 @@ export function paintMeme(context: Context, content: MemeContentView, side: numb
 /** Paints one more layer on top of an already painted canvas. */
 export function paintOver(context: Context, layer: MemeLayer, side: number): void {
   context.save()
-  context.setTransform(side / UNITS, 0, 0, side / UNITS, 0, 0)
+  context.setTransform(side / CANVAS_UNITS, 0, 0, side / CANVAS_UNITS, 0, 0)
   paintLayer(context, layer)
   context.restore()
 }
@@ -247,7 +247,7 @@ export function extentOf(context: Context, layer: MemeLayer): { x: number; y: nu
     const { width, height } = textLayout(context, layer)
     return { x: layer.x, y: layer.y, w: width / 2 + 12, h: height / 2 + 8 }
   }
-  const points = pointsOf(layer.steps)
+  const points = strokePointsOf(layer.steps)
   const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
   const half = layer.size / 2

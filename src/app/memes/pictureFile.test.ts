@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { FILE_BYTES_MAX, groundFor, openPicture, pictureFault, pictureSize } from './pictureFile'
+import { FILE_BYTES_MAX, backgroundFor, openPicture, checkPictureFile, pictureSize } from './pictureFile'
 
 const bytesOf = (...parts: (string | number[])[]) => {
   const bytes = parts.flatMap(part => (typeof part === 'string' ? Array.from({ length: part.length }, (_, i) => part.charCodeAt(i)) : part))
@@ -30,7 +30,7 @@ describe('checking a picture file’s header before decoding', () => {
     ['webp', webpLossy]
   ] as const)('reads the dimensions of a %s file', (type, make) => {
     expect(pictureSize(make(640, 480))).toEqual({ type, width: 640, height: 480 })
-    expect(pictureFault(1000, make(640, 480))).toBeNull()
+    expect(checkPictureFile(1000, make(640, 480))).toBeNull()
   })
 
   it.each([
@@ -43,7 +43,7 @@ describe('checking a picture file’s header before decoding', () => {
     ['a PNG as large as a photograph', png(8000, 6000)],
     ['a very wide PNG that is one pixel high', png(20_000, 1)],
     ['a PNG whose pixel count overflows 32 bits', png(0xffff_ffff, 0xffff_ffff)]
-  ])('rejects a picture with too many pixels: %s', (_, head) => expect(pictureFault(1000, head)).toBe('too-many-pixels'))
+  ])('rejects a picture with too many pixels: %s', (_, head) => expect(checkPictureFile(1000, head)).toBe('too-many-pixels'))
 
   it.each([
     ['an SVG', bytesOf('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"></svg>')],
@@ -55,30 +55,30 @@ describe('checking a picture file’s header before decoding', () => {
     ['a picture with zero width', png(0, 10)],
     ['a JPEG without dimensions', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
     ['a JPEG with a zero-length segment', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
-  ])('rejects %s as not a picture', (_, head) => expect(pictureFault(1000, head)).toBe('not-a-picture'))
+  ])('rejects %s as not a picture', (_, head) => expect(checkPictureFile(1000, head)).toBe('not-a-picture'))
 
   it.each([
     [5712, 4284],
     [8064, 6048],
     [9248, 6936],
     [16_382, 3628]
-  ])('accepts a phone photograph of %i × %i', (width, height) => expect(pictureFault(20_000_000, jpeg(width, height))).toBeNull())
+  ])('accepts a phone photograph of %i × %i', (width, height) => expect(checkPictureFile(20_000_000, jpeg(width, height))).toBeNull())
 
   it('reports a file that cannot be read', async () => {
     const offline = { size: 1000, slice: () => ({ arrayBuffer: () => Promise.reject(new DOMException('gone', 'NotReadableError')) }) }
     expect(await openPicture(offline)).toBe('cannot-decode')
   })
 
-  it('rejects a file that exceeds the size limit', () => expect(pictureFault(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
+  it('rejects a file that exceeds the size limit', () => expect(checkPictureFile(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
 })
 
 it('chooses a background on which a transparent drawing is visible', () => {
-  const [black, white, nothing] = [
+  const [black, white, transparent] = [
     [0, 0, 0, 255],
     [255, 255, 255, 255],
     [0, 0, 0, 0]
   ]
-  expect(groundFor([black, nothing, nothing].flat())).toBe('#ffffff')
-  expect(groundFor([white, nothing, nothing].flat())).toBe('#16181f')
-  expect(groundFor(nothing)).toBe('#ffffff')
+  expect(backgroundFor([black, transparent, transparent].flat())).toBe('#ffffff')
+  expect(backgroundFor([white, transparent, transparent].flat())).toBe('#16181f')
+  expect(backgroundFor(transparent)).toBe('#ffffff')
 })

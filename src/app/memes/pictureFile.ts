@@ -29,7 +29,7 @@ const HEADER_BYTES = 512 * 1024
 const QUALITIES = [0.9, 0.8, 0.65, 0.5, 0.35] as const
 const SIDES = [ENCODED_SIDE, 768, 512] as const
 
-export type PictureFault = 'not-a-picture' | 'too-large-file' | 'too-many-pixels' | 'cannot-decode' | 'too-large-encoded'
+export type PictureError = 'not-a-picture' | 'too-large-file' | 'too-many-pixels' | 'cannot-decode' | 'too-large-encoded'
 
 export interface PictureSize {
   type: 'png' | 'jpeg' | 'webp' | 'gif'
@@ -91,7 +91,7 @@ export function pictureSize(bytes: Uint8Array): PictureSize | null {
  * @param head The first bytes of the file.
  * @returns The reason for rejecting the file, or null if it can be opened.
  */
-export function pictureFault(fileBytes: number, head: Uint8Array): PictureFault | null {
+export function checkPictureFile(fileBytes: number, head: Uint8Array): PictureError | null {
   if (fileBytes > FILE_BYTES_MAX) return 'too-large-file'
   const size = pictureSize(head)
   if (size === null || size.width === 0 || size.height === 0) return 'not-a-picture'
@@ -99,7 +99,7 @@ export function pictureFault(fileBytes: number, head: Uint8Array): PictureFault 
   return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > maxPixels ? 'too-many-pixels' : null
 }
 
-export interface OwnPicture {
+export interface LocalPicture {
   bitmap: ImageBitmap
   bytes: number
 }
@@ -108,16 +108,16 @@ export interface OwnPicture {
  * Crops a picture to its central square and re-encodes it at decreasing quality and size until it
  * fits the byte limit.
  */
-export async function openPicture(file: Blob): Promise<OwnPicture | PictureFault> {
+export async function openPicture(file: Blob): Promise<LocalPicture | PictureError> {
   // Reading, decoding and drawing can each fail: a cloud file may be offline, or memory may run
   // out.
   return decodeAndShrink(file).catch(() => 'cannot-decode')
 }
 
-async function decodeAndShrink(file: Blob): Promise<OwnPicture | PictureFault> {
+async function decodeAndShrink(file: Blob): Promise<LocalPicture | PictureError> {
   const head = new Uint8Array(await file.slice(0, HEADER_BYTES).arrayBuffer())
-  const fault = pictureFault(file.size, head)
-  if (fault !== null) return fault
+  const error = checkPictureFile(file.size, head)
+  if (error !== null) return error
   const decoded = await createImageBitmap(new Blob([file], { type: `image/${pictureSize(head)!.type}` }))
   try {
     return await encodeSmall(decoded)
@@ -126,43 +126,43 @@ async function decodeAndShrink(file: Blob): Promise<OwnPicture | PictureFault> {
   }
 }
 
-const [LIGHT_GROUND, DARK_GROUND] = ['#ffffff', '#16181f']
+const [LIGHT_BACKGROUND, DARK_BACKGROUND] = ['#ffffff', '#16181f']
 /**
  * The side length of the sample used to choose a background, in pixels. It is large enough to
  * preserve outlines.
  */
 const SAMPLE_SIDE = 64
 /** The mean lightness (0 to 255) above which a drawing would be hard to see on white. */
-const LIGHT_DRAWING = 200
+const LIGHT_DRAWING_THRESHOLD = 200
 
 /**
  * Chooses a background on which a partly transparent picture stays visible. JPEG has no
  * transparency and would turn those areas black.
  * @param pixels The picture's RGBA values.
  */
-export function groundFor(pixels: ArrayLike<number>): string {
-  let [light, drawn] = [0, 0]
+export function backgroundFor(pixels: ArrayLike<number>): string {
+  let [lightnessSum, alphaSum] = [0, 0]
   for (let i = 0; i < pixels.length; i += 4) {
     const alpha = pixels[i + 3]!
     // Weight the channels by perceived brightness (ITU-R BT.601).
-    light += alpha * (0.299 * pixels[i]! + 0.587 * pixels[i + 1]! + 0.114 * pixels[i + 2]!)
-    drawn += alpha
+    lightnessSum += alpha * (0.299 * pixels[i]! + 0.587 * pixels[i + 1]! + 0.114 * pixels[i + 2]!)
+    alphaSum += alpha
   }
-  return light > LIGHT_DRAWING * drawn ? DARK_GROUND : LIGHT_GROUND
+  return lightnessSum > LIGHT_DRAWING_THRESHOLD * alphaSum ? DARK_BACKGROUND : LIGHT_BACKGROUND
 }
 
-async function encodeSmall(decoded: ImageBitmap): Promise<OwnPicture | PictureFault> {
+async function encodeSmall(decoded: ImageBitmap): Promise<LocalPicture | PictureError> {
   const square = Math.min(decoded.width, decoded.height)
   const [left, top] = [(decoded.width - square) / 2, (decoded.height - square) / 2]
   const sample = new OffscreenCanvas(SAMPLE_SIDE, SAMPLE_SIDE).getContext('2d')!
   sample.drawImage(decoded, left, top, square, square, 0, 0, SAMPLE_SIDE, SAMPLE_SIDE)
-  const ground = groundFor(sample.getImageData(0, 0, SAMPLE_SIDE, SAMPLE_SIDE).data)
-  for (const most of SIDES) {
-    const side = Math.min(most, square)
+  const background = backgroundFor(sample.getImageData(0, 0, SAMPLE_SIDE, SAMPLE_SIDE).data)
+  for (const maxSide of SIDES) {
+    const side = Math.min(maxSide, square)
     const canvas = new OffscreenCanvas(side, side)
     const context = canvas.getContext('2d')!
     context.imageSmoothingQuality = 'high'
-    context.fillStyle = ground
+    context.fillStyle = background
     context.fillRect(0, 0, side, side)
     context.drawImage(decoded, left, top, square, square, 0, 0, side, side)
     for (const quality of QUALITIES) {

@@ -7,25 +7,25 @@ import { memeText } from '../i18n/memes'
 import { STICKERS, stickerOf } from './art/stickers'
 import { TEMPLATES, templateOf } from './art/templates'
 import { PAPER, INK } from './art/shapes'
-import { keepDraft, readDraft, whenDraftKept } from './draft'
+import { saveDraft, readDraft, onDraftSaved } from './draft'
 import type { Draft, MemeKind } from './draft'
 import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, removeLayer, reorderLayer } from './edit'
 import type { LayerChange } from './edit'
 
 /** The most undo steps retained. This bounds memory and is enough for a long editing session. */
-const UNDO_STEPS = 200
+const MAX_UNDO_STEPS = 200
 /** The draft is saved once the user has made no change for this long. */
-const AUTOSAVE_MS = 400
+const AUTOSAVE_DELAY_MS = 400
 export const TAGS_MAX = 4
 
 /**
  * The gesture name for changes from another tab, so that consecutive ones form a single undo step.
  */
-const ELSEWHERE = 'elsewhere'
+const OTHER_TAB_GESTURE = 'elsewhere'
 
 const EMPTY: MemePicture = { template: 0, ground: PAPER, layers: [] }
 
-function firstDraft(): Draft {
+function initialDraft(): Draft {
   const template = TEMPLATES[0]!
   return {
     kind: 'picture',
@@ -39,8 +39,8 @@ function firstDraft(): Draft {
   }
 }
 
-export class Studio {
-  draft = $state.raw<Draft>(firstDraft())
+export class StudioState {
+  draft = $state.raw<Draft>(initialDraft())
   /** The index of the selected layer, or -1 if none is selected. */
   selected = $state(-1)
   /** Whether the pointer draws strokes instead of moving layers. */
@@ -48,19 +48,19 @@ export class Studio {
   pen = $state.raw({ size: 18, colour: 12 })
   /** A picture from the user's device that replaces the template. It is never published. */
   backdrop = $state.raw<{ bitmap: ImageBitmap; bytes: number } | null>(null)
-  #past = $state.raw<readonly Draft[]>([])
-  #future = $state.raw<readonly Draft[]>([])
+  #undoStack = $state.raw<readonly Draft[]>([])
+  #redoStack = $state.raw<readonly Draft[]>([])
   /**
    * The gesture that made the last change. Consecutive changes from one gesture form a single undo
    * step.
    */
   #gesture = ''
-  #timer: ReturnType<typeof setTimeout> | undefined
+  #autosaveTimer: ReturnType<typeof setTimeout> | undefined
   readonly #storage: Storage | null
 
   constructor(storage: Storage | null) {
     this.#storage = storage
-    this.draft = readDraft(storage) ?? firstDraft()
+    this.draft = readDraft(storage) ?? initialDraft()
   }
 
   get picture(): MemePicture {
@@ -69,20 +69,20 @@ export class Studio {
   get layer(): MemeLayer | null {
     return this.picture.layers[this.selected] ?? null
   }
-  get full(): boolean {
+  get isFull(): boolean {
     return this.picture.layers.length >= LAYERS_MAX
   }
   get canUndo(): boolean {
-    return this.#past.length > 0
+    return this.#undoStack.length > 0
   }
   get canRedo(): boolean {
-    return this.#future.length > 0
+    return this.#redoStack.length > 0
   }
   get content(): MemeContentView {
     const { kind, picture, text, ascii } = this.draft
     return kind === 'picture' ? { format: 'picture', picture } : { format: kind, text: kind === 'text' ? text : ascii }
   }
-  get wanted(): MemeDraft {
+  get memeDraft(): MemeDraft {
     const { caption, tags, targets, parent } = this.draft
     return { content: this.content, caption, tags, targets, references: parent === null ? [] : [parent] }
   }
@@ -94,19 +94,19 @@ export class Studio {
    * @param typed The text being typed, if any, which is used to detect the end of a word.
    */
   change(change: Partial<Draft>, gesture = '', typed = change.caption ?? change.text ?? change.ascii ?? ''): void {
-    if (gesture === '' || gesture !== this.#gesture) this.#past = [...this.#past, this.draft].slice(-UNDO_STEPS)
+    if (gesture === '' || gesture !== this.#gesture) this.#undoStack = [...this.#undoStack, this.draft].slice(-MAX_UNDO_STEPS)
     this.#gesture = gesture
-    this.#future = []
-    this.#set({ ...this.draft, ...change })
+    this.#redoStack = []
+    this.#setDraft({ ...this.draft, ...change })
     // End the undo step after each word, so that one undo does not remove the whole text.
     if (/\s$/.test(typed)) this.#gesture = ''
   }
 
-  #set(draft: Draft): void {
+  #setDraft(draft: Draft): void {
     this.draft = draft
     if (this.selected >= draft.picture.layers.length) this.selected = -1
-    clearTimeout(this.#timer)
-    this.#timer = setTimeout(() => this.flush(), AUTOSAVE_MS)
+    clearTimeout(this.#autosaveTimer)
+    this.#autosaveTimer = setTimeout(() => this.flush(), AUTOSAVE_DELAY_MS)
   }
 
   /**
@@ -114,10 +114,10 @@ export class Studio {
    * page is closed.
    */
   flush(): void {
-    if (this.#timer === undefined) return
-    clearTimeout(this.#timer)
-    this.#timer = undefined
-    keepDraft(this.#storage, this.draft)
+    if (this.#autosaveTimer === undefined) return
+    clearTimeout(this.#autosaveTimer)
+    this.#autosaveTimer = undefined
+    saveDraft(this.#storage, this.draft)
   }
 
   /**
@@ -125,38 +125,38 @@ export class Studio {
    * draft that was replaced. Returns a function that unsubscribes.
    */
   readonly follow = (): (() => void) =>
-    whenDraftKept(() => {
+    onDraftSaved(() => {
       const draft = readDraft(this.#storage)
-      if (draft === null || this.#timer !== undefined) return
-      if (this.#gesture !== ELSEWHERE) this.#past = [...this.#past, this.draft].slice(-UNDO_STEPS)
-      this.#gesture = ELSEWHERE
-      this.#future = []
+      if (draft === null || this.#autosaveTimer !== undefined) return
+      if (this.#gesture !== OTHER_TAB_GESTURE) this.#undoStack = [...this.#undoStack, this.draft].slice(-MAX_UNDO_STEPS)
+      this.#gesture = OTHER_TAB_GESTURE
+      this.#redoStack = []
       this.selected = -1
       this.draft = draft
     })
 
   undo(): void {
-    const before = this.#past.at(-1)
+    const before = this.#undoStack.at(-1)
     if (!before) return
-    this.#past = this.#past.slice(0, -1)
-    this.#future = [this.draft, ...this.#future]
+    this.#undoStack = this.#undoStack.slice(0, -1)
+    this.#redoStack = [this.draft, ...this.#redoStack]
     this.#gesture = ''
-    this.#set(before)
+    this.#setDraft(before)
   }
 
   redo(): void {
-    const [after, ...rest] = this.#future
+    const [after, ...remaining] = this.#redoStack
     if (!after) return
-    this.#future = rest
-    this.#past = [...this.#past, this.draft]
+    this.#redoStack = remaining
+    this.#undoStack = [...this.#undoStack, this.draft]
     this.#gesture = ''
-    this.#set(after)
+    this.#setDraft(after)
   }
 
   startOver(): void {
     this.selected = -1
     this.backdrop = null
-    this.change(firstDraft())
+    this.change(initialDraft())
   }
 
   setKind(kind: MemeKind): void {
@@ -181,7 +181,7 @@ export class Studio {
    * layers.
    */
   add(layer: MemeLayer): boolean {
-    if (this.full) return false
+    if (this.isFull) return false
     this.#edit(addLayer(this.picture, layer))
     this.selected = this.picture.layers.length - 1
     return true

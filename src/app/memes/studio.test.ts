@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Studio } from './studio.svelte'
+import { StudioState } from './studio.svelte'
 import { fakeStorage } from '../testing/fakeStorage'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -7,12 +7,12 @@ afterEach(() => void vi.useRealTimers())
 
 describe('StudioState', () => {
   it('starts with a picture based on the first template', () => {
-    const { content } = new Studio(null)
+    const { content } = new StudioState(null)
     expect(content).toMatchObject({ format: 'picture', picture: { template: 1 } })
   })
 
   it('undoes and redoes changes one gesture at a time', () => {
-    const studio = new Studio(null)
+    const studio = new StudioState(null)
     const before = studio.draft
     studio.addSticker(3)
     const index = studio.selected
@@ -30,7 +30,7 @@ describe('StudioState', () => {
   })
 
   it('undoes typed text one word at a time', () => {
-    const studio = new Studio(null)
+    const studio = new StudioState(null)
     const type = (text: string, put: (written: string) => void) => {
       for (let i = 1; i <= text.length; i++) put(text.slice(0, i))
     }
@@ -49,26 +49,26 @@ describe('StudioState', () => {
   })
 
   it('restores its draft after a reload, and starts a new one if the stored draft is damaged', () => {
-    const kept = fakeStorage()
-    const studio = new Studio(kept)
+    const storage = fakeStorage()
+    const studio = new StudioState(storage)
     studio.change({ caption: 'gm' })
     studio.addText()
     vi.runAllTimers()
-    expect(new Studio(kept).draft).toEqual(studio.draft)
+    expect(new StudioState(storage).draft).toEqual(studio.draft)
     for (const damaged of [
       '{',
       'null',
       '{"kind":"picture"}',
       JSON.stringify({ ...studio.draft, picture: { template: 1, ground: 0, layers: [{ kind: 'sticker' }] } })
     ]) {
-      kept.setItem('quorumble.meme-draft', damaged)
-      expect(new Studio(kept).draft.caption).toBe('')
+      storage.setItem('quorumble.meme-draft', damaged)
+      expect(new StudioState(storage).draft.caption).toBe('')
     }
   })
 
   it('starts a remix from the original meme’s content and references the original', () => {
-    const studio = new Studio(null)
+    const studio = new StudioState(null)
     studio.remix({ format: 'text', text: 'hello' }, 'ab'.repeat(32), ['fork'])
-    expect(studio.wanted).toEqual({ content: { format: 'text', text: 'hello' }, caption: '', tags: ['fork'], targets: [], references: ['ab'.repeat(32)] })
+    expect(studio.memeDraft).toEqual({ content: { format: 'text', text: 'hello' }, caption: '', tags: ['fork'], targets: [], references: ['ab'.repeat(32)] })
   })
 })

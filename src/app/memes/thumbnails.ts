@@ -10,12 +10,12 @@ import { paintMeme } from './painter'
  * The size of the LRU cache. 64 thumbnails of 480 × 480 pixels take about 60 MB and more than fill
  * a tall screen.
  */
-const KEPT = 64
+const MAX_CACHED_THUMBNAILS = 64
 /** Side lengths for a gallery card on a high-density screen and for the meme's own page. */
-const SIDES = { card: 480, page: 1080 } as const
-export type PictureUse = keyof typeof SIDES
+const SIDE_PX = { card: 480, page: 1080 } as const
+export type PictureUse = keyof typeof SIDE_PX
 
-const kept = new Map<string, Promise<ImageBitmap>>()
+const cache = new Map<string, Promise<ImageBitmap>>()
 let queue: Promise<unknown> = Promise.resolve()
 
 const nextFrame = () => new Promise(resolve => requestAnimationFrame(resolve))
@@ -26,22 +26,22 @@ const nextFrame = () => new Promise(resolve => requestAnimationFrame(resolve))
  */
 export function thumbnailOf(id: string, content: MemeContentView, use: PictureUse): Promise<ImageBitmap> {
   const key = `${id}/${use}`
-  const known = kept.get(key)
-  if (known) {
-    kept.delete(key)
-    kept.set(key, known)
-    return known
+  const cached = cache.get(key)
+  if (cached) {
+    cache.delete(key)
+    cache.set(key, cached)
+    return cached
   }
-  const made = queue.then(async () => {
+  const thumbnail = queue.then(async () => {
     await loadFontFor(textOf(content))
     await nextFrame()
-    const side = SIDES[use]
+    const side = SIDE_PX[use]
     const canvas = new OffscreenCanvas(side, side)
     paintMeme(canvas.getContext('2d')!, content, side)
     return canvas.transferToImageBitmap()
   })
-  queue = made.catch(() => undefined)
-  kept.set(key, made)
-  for (const oldest of kept.keys()) if (kept.size > KEPT) kept.delete(oldest)
-  return made
+  queue = thumbnail.catch(() => undefined)
+  cache.set(key, thumbnail)
+  for (const oldest of cache.keys()) if (cache.size > MAX_CACHED_THUMBNAILS) cache.delete(oldest)
+  return thumbnail
 }

@@ -2,27 +2,27 @@
   import { onMount } from 'svelte'
   import { PRESETS, type ExampleName, type PresetName } from '../../agent/config/presets'
   import type { AgentProgram } from '../../agent/config/config'
-  import { fileText, notUnicode } from '../../bridge/fileText'
+  import { decodeTextFile, notUnicodeMessage } from '../../bridge/fileText'
   import type { DryRunRow } from '../../bridge/views'
   import { agentText } from '../i18n/agent'
   import { copyText } from '../clipboard'
   import { useApp } from '../context'
   import { pickedFiles } from '../logic/pickedFiles'
-  import { pack } from '../logic/share'
+  import { packAgent } from '../logic/share'
   import type { Route } from '../routes'
   import { saveFile } from '../saveFile'
   import type { RememberedProgram } from '../state/node/agentPrograms'
   import { browserStorage } from '../state/remembered'
-  import { Workbench, type Marked } from '../state/workbench.svelte'
+  import { Workbench, type EditorProblem } from '../state/workbench.svelte'
   import { t } from '../i18n'
-  import Segments from '../components/Segments.svelte'
-  import AmongOthers from './agent/AmongOthers.svelte'
-  import AtWork from './agent/AtWork.svelte'
-  import Attempts from './agent/Attempts.svelte'
+  import SegmentedControl from '../components/Segments.svelte'
+  import SocialActivity from './agent/AmongOthers.svelte'
+  import AgentActivity from './agent/AtWork.svelte'
+  import ProposalAttempts from './agent/Attempts.svelte'
   import CodeEditor from './agent/CodeEditor.svelte'
   import ConfigForm from './agent/ConfigForm.svelte'
-  import DryRun from './agent/DryRun.svelte'
-  import Practice from './agent/Practice.svelte'
+  import DryRunTable from './agent/DryRun.svelte'
+  import AgentTips from './agent/Practice.svelte'
   import PresetCards from './agent/PresetCards.svelte'
   import PresetTable from './agent/PresetTable.svelte'
   import ScriptPane from './agent/ScriptPane.svelte'
@@ -40,32 +40,32 @@
    * The largest file that can be imported. A larger one cannot be an agent's configuration or
    * script.
    */
-  const FILE_BYTES = 100_000
+  const MAX_FILE_BYTES = 100_000
 
-  const work = new Workbench(browserStorage())
-  $effect(work.follow)
+  const workbench = new Workbench(browserStorage())
+  $effect(workbench.follow)
   let files = $state.raw<ReadonlyMap<PresetName, string>>(new Map())
-  let filesFailed = $state(false)
+  let hasLoadFailed = $state(false)
   let view = $state<'form' | 'toml' | 'script'>('form')
   let goTo = $state.raw<{ line: number } | null>(null)
-  let syntax = $state.raw<readonly Marked[]>([])
+  let syntaxProblems = $state.raw<readonly EditorProblem[]>([])
   let failure = $state('')
   let busy = $state(false)
-  let rows = $state.raw<readonly DryRunRow[] | null>(null)
+  let dryRunRows = $state.raw<readonly DryRunRow[] | null>(null)
   /**
    * The program that the last "Run it" replaced, for undo. A null `program` means the default
    * agent.
    */
   let replaced = $state.raw<{ program: RememberedProgram | null } | null>(null)
-  let ran = $state.raw<RememberedProgram | null>(null)
+  let lastRunProgram = $state.raw<RememberedProgram | null>(null)
 
-  const preset = $derived(work.presetAmong(files))
-  const scriptProblems = $derived(work.draft.scripted ? syntax : [])
-  const problemCount = $derived(work.problems.length + scriptProblems.length)
-  const sound = $derived(work.sound && scriptProblems.length === 0)
+  const preset = $derived(workbench.matchingPreset(files))
+  const scriptProblems = $derived(workbench.draft.scripted ? syntaxProblems : [])
+  const problemCount = $derived(workbench.problems.length + scriptProblems.length)
+  const isValid = $derived(workbench.isValid && scriptProblems.length === 0)
   const agentId = $derived(session.live ? (session.node.status?.agentId ?? null) : null)
-  const present = $derived(ran ?? (agentId === null ? null : (session.tab.agent.programs?.of(agentId) ?? null)))
-  const runsAlready = $derived(present !== null && session.live && present.toml === work.draft.toml && present.script === work.program.script)
+  const currentProgram = $derived(lastRunProgram ?? (agentId === null ? null : (session.tab.agent.programs?.get(agentId) ?? null)))
+  const isAlreadyRunning = $derived(currentProgram !== null && session.live && currentProgram.toml === workbench.draft.toml && currentProgram.script === workbench.program.script)
   const starting = $derived(session.tab.phase === 'starting')
 
   const fetchText = async (file: string): Promise<string> => {
@@ -75,26 +75,26 @@
   }
 
   async function loadPresets() {
-    filesFailed = false
+    hasLoadFailed = false
     try {
       files = new Map(await Promise.all(PRESETS.map(async name => [name, await fetchText(`${name}.toml`)] as const)))
       // Start a new user with the basic preset, so that one tap runs an agent.
-      if (!work.resumed && work.draft.toml === '') work.change({ toml: files.get('basic')! }, 'preset')
+      if (!workbench.resumed && workbench.draft.toml === '') workbench.change({ toml: files.get('basic')! }, 'preset')
     } catch {
-      filesFailed = true
+      hasLoadFailed = true
     }
   }
   onMount(() => void loadPresets())
 
-  function choose(name: PresetName) {
-    work.change({ toml: files.get(name) ?? work.draft.toml, scripted: false }, `preset ${name}`)
+  function choosePreset(name: PresetName) {
+    workbench.change({ toml: files.get(name) ?? workbench.draft.toml, scripted: false }, `preset ${name}`)
   }
 
-  async function example(name: ExampleName) {
+  async function loadExample(name: ExampleName) {
     try {
-      work.change({ script: await fetchText(`${name}.js`), scripted: true }, `example ${name}`)
+      workbench.change({ script: await fetchText(`${name}.js`), scripted: true }, `example ${name}`)
     } catch {
-      filesFailed = true
+      hasLoadFailed = true
     }
   }
 
@@ -104,18 +104,18 @@
     try {
       // A light node cannot propose blocks, so running an agent requires a full node.
       if (session.tab.role === 'light') await session.tab.changeRole('full')
-      if (!session.live) await session.tab.join(null, work.config.name)
+      if (!session.live) await session.tab.join(null, workbench.config.name)
       if (!session.live) return
-      const { program } = work
-      const before = present
+      const { program } = workbench
+      const before = currentProgram
       const result = await session.tab.agent.run(program)
       if (!result.ok) {
         failure = result.message
         return
       }
       replaced = { program: before }
-      ran = program
-      announcer.answer(agentText.ran(result.value.fromHeight))
+      lastRunProgram = program
+      announcer.announceNow(agentText.ran(result.value.fromHeight))
     } finally {
       busy = false
     }
@@ -130,15 +130,15 @@
       return
     }
     replaced = null
-    ran = before.program
-    announcer.answer(agentText.undone)
+    lastRunProgram = before.program
+    announcer.announceNow(agentText.undone)
   }
 
   async function stopScript() {
-    const { toml, peers } = present ?? work.program
+    const { toml, peers } = currentProgram ?? workbench.program
     const program = { toml, peers, script: null }
     const result = await session.tab.agent.run(program)
-    if (result.ok) ran = program
+    if (result.ok) lastRunProgram = program
     else failure = result.message
   }
 
@@ -146,8 +146,8 @@
     failure = ''
     busy = true
     try {
-      const result = await session.tab.ask(api => api.dryRun(work.program))
-      if (result.ok) rows = result.value
+      const result = await session.tab.ask(api => api.dryRun(workbench.program))
+      if (result.ok) dryRunRows = result.value
       else failure = result.message
     } finally {
       busy = false
@@ -160,13 +160,13 @@
   }
 
   async function share() {
-    const link = pack(work.program).then(packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`)
-    announcer.answer((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
+    const link = packAgent(workbench.program).then(packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`)
+    announcer.announceNow((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
   }
 
   function exportFiles() {
-    saveFile('agent.toml', work.draft.toml, 'application/toml')
-    if (work.draft.scripted) saveFile('agent.js', work.draft.script, 'text/javascript')
+    saveFile('agent.toml', workbench.draft.toml, 'application/toml')
+    if (workbench.draft.scripted) saveFile('agent.js', workbench.draft.script, 'text/javascript')
   }
 
   async function importFiles(files: readonly File[]) {
@@ -175,20 +175,20 @@
       // Accept names such as agent.toml.txt, because Windows adds ".txt" and then hides it.
       const kind = /\.(toml|js)(?:\.txt)?$/i.exec(file.name)?.[1]!.toLowerCase()
       const isScript = kind === 'js'
-      const content = kind === undefined || file.size > FILE_BYTES ? null : fileText(await file.arrayBuffer())
+      const content = kind === undefined || file.size > MAX_FILE_BYTES ? null : decodeTextFile(await file.arrayBuffer())
       if (kind === undefined) failure = text.noFile(file.name)
-      else if (file.size > FILE_BYTES) failure = text.tooLong(file.name)
-      else if (content === null) failure = notUnicode(file.name)
+      else if (file.size > MAX_FILE_BYTES) failure = text.tooLong(file.name)
+      else if (content === null) failure = notUnicodeMessage(file.name)
       else {
-        work.change(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
+        workbench.change(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
         view = isScript ? 'script' : 'toml'
-        announcer.answer(text.imported(file.name))
+        announcer.announceNow(text.imported(file.name))
       }
     }
   }
 
-  function take({ toml, script }: AgentProgram) {
-    work.change(script === null ? { toml, scripted: false } : { toml, script, scripted: true }, 'shared')
+  function openSharedAgent({ toml, script }: AgentProgram) {
+    workbench.change(script === null ? { toml, scripted: false } : { toml, script, scripted: true }, 'shared')
     view = script === null ? 'form' : 'script'
     router.go('#/agent')
   }
@@ -201,16 +201,16 @@
   </header>
 
   {#if route.shared !== null}
-    <SharedAgent packed={route.shared} ontake={take} ondiscard={() => router.go('#/agent')} />
+    <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
   {:else}
-    <PresetCards chosen={preset} onchoose={choose} />
+    <PresetCards chosen={preset} onchoose={choosePreset} />
     <PresetTable />
-    {#if filesFailed}<p role="alert">{agentText.presetFailed} <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button></p>{/if}
+    {#if hasLoadFailed}<p role="alert">{agentText.presetFailed} <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button></p>{/if}
 
     <div class="grid stack far">
       <section class="card stack far" aria-label={text.label}>
         <div class="flow apart">
-          <Segments
+          <SegmentedControl
             label={text.label}
             options={[
               ['form', text.form],
@@ -220,7 +220,7 @@
             bind:value={view}
           />
           <div class="tools">
-            <button class="button plain" type="button" disabled={work.past.length === 0} onclick={() => work.undo()}>{text.undo}</button>
+            <button class="button plain" type="button" disabled={workbench.undoStack.length === 0} onclick={() => workbench.undo()}>{text.undo}</button>
             <label class="button plain"
               >{text.import}<input
                 class="visually-hidden"
@@ -237,25 +237,25 @@
 
         <div class="stack wide">
           {#if view === 'form'}
-            <ConfigForm {work} />
+            <ConfigForm {workbench} />
           {:else if view === 'toml'}
             <CodeEditor
-              value={work.draft.toml}
+              value={workbench.draft.toml}
               language="toml"
               label={text.tomlLabel}
-              problems={work.problems}
+              problems={workbench.problems}
               {goTo}
-              onchange={toml => work.change({ toml }, 'toml')}
+              onchange={toml => workbench.change({ toml }, 'toml')}
             />
           {:else}
-            <ScriptPane {work} problems={scriptProblems} {goTo} onexample={example} onsyntax={found => (syntax = found)} />
+            <ScriptPane {workbench} problems={scriptProblems} {goTo} onexample={loadExample} onsyntax={found => (syntaxProblems = found)} />
           {/if}
         </div>
 
         <div class="problems" aria-live="polite">
           <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>{text.problems(problemCount)}</p>
           <ul>
-            {#each work.problems as problem, i (i)}
+            {#each workbench.problems as problem, i (i)}
               <li class={problem.severity}>
                 <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}
                   >{[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') || text.toml}</button
@@ -273,34 +273,34 @@
         </div>
 
         <footer>
-          <button class="button primary run" type="button" disabled={!sound || busy || starting || runsAlready} onclick={run}
-            >{runsAlready ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
+          <button class="button primary run" type="button" disabled={!isValid || busy || starting || isAlreadyRunning} onclick={run}
+            >{isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
           >
-          {#if work.draft.scripted}<button class="button" type="button" disabled={!sound || busy || !session.live} onclick={dryRun}>{agentText.dryRun}</button
+          {#if workbench.draft.scripted}<button class="button" type="button" disabled={!isValid || busy || !session.live} onclick={dryRun}>{agentText.dryRun}</button
             >{/if}
           {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}>{agentText.undoRun}</button>{/if}
           <p class="muted small note">
-            {#if busy && session.live && work.draft.scripted}{agentText.dryRunning}
+            {#if busy && session.live && workbench.draft.scripted}{agentText.dryRunning}
             {:else if starting}{t.start.heading}: {t.start.steps[session.tab.step]}.
-            {:else if !session.live}{agentText.runJoinNote}{work.draft.scripted ? ` ${agentText.dryRunLive}` : ''}
-            {:else if !runsAlready && session.node.round}{agentText.runNote(session.node.round.height)}
-            {:else}{work.kept ? text.saved : text.notSaved}{/if}
+            {:else if !session.live}{agentText.runJoinNote}{workbench.draft.scripted ? ` ${agentText.dryRunLive}` : ''}
+            {:else if !isAlreadyRunning && session.node.round}{agentText.runNote(session.node.round.height)}
+            {:else}{workbench.isPersisted ? text.saved : text.notSaved}{/if}
           </p>
         </footer>
         {#if failure !== '' || session.tab.phase === 'failed'}<p class="failure" role="alert">{failure !== '' ? failure : session.tab.failure?.message}</p>{/if}
-        {#if rows !== null}
+        {#if dryRunRows !== null}
           <section class="stack" aria-label={agentText.dryRun}>
             <h2>{agentText.dryRun}</h2>
             <p class="muted small">{agentText.dryRunNote}</p>
-            <DryRun {rows} ongoto={line => goToLine('script', line)} />
+            <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
           </section>
         {/if}
       </section>
 
-      <div class="side stack far"><AtWork onstop={stopScript} /><Practice /></div>
+      <div class="side stack far"><AgentActivity onstop={stopScript} /><AgentTips /></div>
     </div>
-    <AmongOthers />
-    <Attempts />
+    <SocialActivity />
+    <ProposalAttempts />
   {/if}
 </div>
 

@@ -2,33 +2,33 @@
   import type { AllySuggestion } from '../../bridge/alliances'
   import { allianceText } from '../i18n/alliances'
   import { useApp } from '../context'
-  import { PLAIN_TERMS } from '../logic/allyTerms'
-  import Agent from '../components/Agent.svelte'
+  import { DEFAULT_ALLIANCE_TERMS } from '../logic/allyTerms'
+  import AgentLabel from '../components/Agent.svelte'
   import NodeNeeded from '../components/NodeNeeded.svelte'
   import AllianceLists from './alliances/AllianceLists.svelte'
-  import Conflicts from './alliances/Conflicts.svelte'
-  import Drama from './alliances/Drama.svelte'
-  import Influence from './alliances/Influence.svelte'
-  import ProposeDialog from './alliances/ProposeDialog.svelte'
+  import ConflictList from './alliances/Conflicts.svelte'
+  import DramaCard from './alliances/Drama.svelte'
+  import InfluenceCard from './alliances/Influence.svelte'
+  import ProposeAllianceDialog from './alliances/ProposeDialog.svelte'
   import SuggestionCard from './alliances/SuggestionCard.svelte'
-  import Trust from './alliances/Trust.svelte'
+  import TrustCard from './alliances/Trust.svelte'
   import './cards.css'
 
   /** The Allies screen, which shows suggested allies, alliances, disputes, influence and trust. */
   const { session } = useApp()
   const text = allianceText
   /** The most agents that a light node lists as possible allies, which is enough for a class. */
-  const OTHERS_SHOWN = 32
+  const MAX_AGENTS_SHOWN = 32
   const social = $derived(session.node.social)
-  $effect(() => session.tab.social.begin())
+  $effect(() => session.tab.social.subscribe())
   /**
    * Whether an offer is waiting for this agent's signature. If so, the alliance list is shown
    * first.
    */
-  const offered = $derived(social?.alliances.some(({ mine, status, signedByMe }) => mine && status === 'offered' && !signedByMe) ?? false)
+  const hasPendingOffer = $derived(social?.alliances.some(({ mine, status, signedByMe }) => mine && status === 'offered' && !signedByMe) ?? false)
   let proposing = $state.raw<Pick<AllySuggestion, 'publicKey' | 'terms'> | null>(null)
   /** A light node cannot calculate suggestions, so it lists the online agents instead. */
-  const others = $derived(session.full ? [] : session.node.agents.filter(({ mine, online }) => !mine && online).slice(0, OTHERS_SHOWN))
+  const others = $derived(session.full ? [] : session.node.agents.filter(({ mine, online }) => !mine && online).slice(0, MAX_AGENTS_SHOWN))
 </script>
 
 <div>
@@ -45,15 +45,15 @@
     <h2 id="ask">{text.suggestions.ask}</h2>
     <p class="flow">
       {#each others as { publicKey, name } (publicKey)}
-        <button class="button" type="button" onclick={() => (proposing = { publicKey, terms: PLAIN_TERMS })}><Agent {publicKey} {name} /></button>
-      {:else}<span class="muted">{text.suggestions.nobody}</span>{/each}
+        <button class="button" type="button" onclick={() => (proposing = { publicKey, terms: DEFAULT_ALLIANCE_TERMS })}><AgentLabel {publicKey} {name} /></button>
+      {:else}<span class="muted">{text.suggestions.noAgents}</span>{/each}
     </p>
     <p class="muted small">{text.suggestions.light}</p>
   </section>
 {:else}
   <div class="cards" style:--first="1.15fr">
     <div class="column">
-      {#if offered}<AllianceLists alliances={social.alliances} disputable={social.disputable} />{/if}
+      {#if hasPendingOffer}<AllianceLists alliances={social.alliances} disputable={social.disputable} />{/if}
       <section class="stack wide" aria-labelledby="suggestions">
         <h2 id="suggestions">{text.suggestions.heading}</h2>
         {#if social.suggestions.length > 0}
@@ -65,17 +65,17 @@
           <p class="card muted">{text.suggestions.none}</p>
         {/if}
       </section>
-      {#if !offered}<AllianceLists alliances={social.alliances} disputable={social.disputable} />{/if}
-      <Conflicts conflicts={social.conflicts} disputable={social.disputable} />
+      {#if !hasPendingOffer}<AllianceLists alliances={social.alliances} disputable={social.disputable} />{/if}
+      <ConflictList conflicts={social.conflicts} disputable={social.disputable} />
     </div>
     <div class="column">
-      <Influence influence={social.influence} />
-      <Trust trust={social.trust} />
-      <Drama drama={social.drama} />
+      <InfluenceCard influence={social.influence} />
+      <TrustCard trust={social.trust} />
+      <DramaCard drama={social.drama} />
     </div>
   </div>
 {/if}
-{#if proposing}<ProposeDialog suggestion={proposing} onclose={() => (proposing = null)} />{/if}
+{#if proposing}<ProposeAllianceDialog suggestion={proposing} onclose={() => (proposing = null)} />{/if}
 
 <style>
   ul {

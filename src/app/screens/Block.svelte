@@ -6,23 +6,23 @@
   import { byCheckpointText } from '../i18n/finalisedBy'
   import { useApp } from '../context'
   import { blockHref, blockQuery, memeHref, type Route } from '../routes'
-  import { shownStatus, STATUS_ICON } from '../logic/blockStatus'
-  import { amountText } from '../logic/amount'
+  import { displayStatus, STATUS_ICON } from '../logic/blockStatus'
+  import { formatAmount } from '../logic/amount'
   import { byteSize, clockTime, shortHash } from '../logic/format'
   import { proofLinkText } from '../i18n/proofLink'
   import { statusText } from '../logic/statusText'
-  import { storyText } from '../logic/storyText'
-  import Agent from '../components/Agent.svelte'
+  import { winnerText } from '../logic/storyText'
+  import AgentLabel from '../components/Agent.svelte'
   import AuditTrail from '../components/AuditTrail.svelte'
   import BlockCheck from '../components/BlockCheck.svelte'
-  import Certificate from '../components/Certificate.svelte'
+  import QuorumCertificate from '../components/Certificate.svelte'
   import CopyButton from '../components/CopyButton.svelte'
   import DisputeButton from '../components/DisputeButton.svelte'
   import Field from '../components/Field.svelte'
   import Table from '../components/Table.svelte'
   import ProofLink from '../components/ProofLink.svelte'
-  import LineTable from '../components/LineTable.svelte'
-  import Why from '../components/Why.svelte'
+  import ProposerRankingTable from '../components/LineTable.svelte'
+  import WhyButton from '../components/Why.svelte'
 
   /**
    * The Block screen, which shows all details of one block and reloads them when its status
@@ -31,17 +31,17 @@
   let { route }: { route: Extract<Route, { screen: 'block' }> } = $props()
   const { session, router } = useApp()
 
-  let answer = $state.raw<Result<BlockDetail> | null>(null)
+  let response = $state.raw<Result<BlockDetail> | null>(null)
   const id = $derived(blockQuery(route.id))
   const light = $derived(session.live && session.view.status?.role === 'light')
-  const block = $derived(answer?.ok ? answer.value : null)
+  const block = $derived(response?.ok ? response.value : null)
   /**
    * The block's entry in the block tree. `refreshKey` changes when this entry changes or the head
    * advances.
    */
-  const known = $derived(block ? session.view.blocks.get(block.hash) : undefined)
-  const trigger = $derived(`${known?.status ?? ''}/${known?.notarisedWeight ?? 0}/${session.view.chain?.headHeight ?? 0}`)
-  const status = $derived(block ? shownStatus(block, block.candidates) : 'proposed')
+  const treeBlock = $derived(block ? session.view.blocks.get(block.hash) : undefined)
+  const refreshKey = $derived(`${treeBlock?.status ?? ''}/${treeBlock?.notarisedWeight ?? 0}/${session.view.chain?.headHeight ?? 0}`)
+  const status = $derived(block ? displayStatus(block, block.candidates) : 'proposed')
   const rules = $derived(block?.rules ?? session.view.rules)
   const older = $derived(block && block.height > 0 ? blockHref(block.parent) : null)
   /**
@@ -51,18 +51,18 @@
   const newer = $derived(block?.status === 'final' && block.height < (session.view.status?.finalHeight ?? 0) ? block.height + 1 : (block?.children[0] ?? null))
 
   $effect(() => {
-    void trigger
-    let current = true
+    void refreshKey
+    let isCurrent = true
     void session.block(id).then(result => {
-      if (current) answer = result
+      if (isCurrent) response = result
     })
-    return () => (current = false)
+    return () => (isCurrent = false)
   })
 
   // The node searches losing blocks for conflicting transactions only while a screen is subscribed.
-  $effect(() => (session.full ? session.tab.social.begin() : undefined))
+  $effect(() => (session.full ? session.tab.social.subscribe() : undefined))
   const disputable = $derived(session.full ? (session.node.social?.disputable ?? []) : [])
-  const factsOf = (tx: string) => disputable.filter(({ kind, first, second }) => kind === 'divergent' && (first.id === tx || second.id === tx))
+  const disputesFor = (tx: string) => disputable.filter(({ kind, first, second }) => kind === 'divergent' && (first.id === tx || second.id === tx))
 
   function onkeydown(event: KeyboardEvent) {
     if (
@@ -90,22 +90,22 @@
   </nav>
   <!-- The heading is always rendered, so that it can hold the focus while the block loads. -->
   <header class="card block-frame" data-status={status}>
-    <h1 tabindex="-1"><span class="struck">{block ? blockText.heading(block.height) : answer ? blockText.notFound : blockText.loading}</span></h1>
+    <h1 tabindex="-1"><span class="struck">{block ? blockText.heading(block.height) : response ? blockText.notFound : blockText.loading}</span></h1>
     {#if block}
       <p class="status"><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</p>
       {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p>
           <span class="muted">{blockText.by}</span>
-          <Agent publicKey={block.proposer} name={block.proposerName} mine={session.live && session.view.me?.publicKey === block.proposer} /><ProofLink
+          <AgentLabel publicKey={block.proposer} name={block.proposerName} mine={session.live && session.view.me?.publicKey === block.proposer} /><ProofLink
             subject={`agent/${block.proposer}`}
             what={proofLinkText.agent(block.proposerName)}
           />
         </p>{/if}
       {#if block.height > 0}<p class="story">
-          {#if status === 'final' || status === 'notarised'}{storyText(block.candidates, block, rules, session.live)}{/if}
-          <Why about={{ about: 'block', hash: block.hash }} />
+          {#if status === 'final' || status === 'notarised'}{winnerText(block.candidates, block, rules, session.live)}{/if}
+          <WhyButton about={{ about: 'block', hash: block.hash }} />
         </p>{/if}
-    {:else if answer && !answer.ok}
-      <p class="story">{answer.message}</p>
+    {:else if response && !response.ok}
+      <p class="story">{response.message}</p>
     {/if}
   </header>
   {#if block}
@@ -135,13 +135,13 @@
           <h2>
             {blockText.certificate}{#if status === 'final'}<ProofLink subject="state/blocks/validators" what={proofLinkText.validators} />{/if}
           </h2>
-          {#if block.notarisation}<Certificate title={blockText.notarisation} {...block.notarisation} />{:else}<p class="muted">
+          {#if block.notarisation}<QuorumCertificate title={blockText.notarisation} {...block.notarisation} />{:else}<p class="muted">
               {block.finalisation && block.checkpointHeight === undefined ? blockText.finalisedSooner : blockText.noNotarisation}
             </p>{/if}
           {#if block.checkpointHeight !== undefined}
             <p><strong>{byCheckpointText.title(block.checkpointHeight)}</strong> {byCheckpointText.note}</p>
           {:else if block.finalisation}
-            <Certificate
+            <QuorumCertificate
               title={blockText.finalisation}
               {...block.finalisation}
               note={block.finalisation.height > block.height ? blockText.ancestor(block.finalisation.height) : null}
@@ -176,17 +176,17 @@
         <p class="muted">{blockText.noTransactions}</p>
       {:else}
         <Table label={blockText.transactions} columns={[blockText.tx.text, blockText.tx.sender, blockText.tx.nonce, blockText.tx.fee, blockText.tx.id]}>
-          {#each block.transactionList as tx, place (tx.id)}
+          {#each block.transactionList as tx, index (tx.id)}
             <tr
               ><td
                 >{#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{tx.text}{/if}</td
-              ><td><Agent publicKey={tx.sender} name={tx.senderName} /></td><td>{tx.nonce}</td><td>{amountText(tx.fee)}</td><td class="id"
+              ><td><AgentLabel publicKey={tx.sender} name={tx.senderName} /></td><td>{tx.nonce}</td><td>{formatAmount(tx.fee)}</td><td class="id"
                 ><code>{shortHash(tx.id)}</code>
                 <CopyButton text={tx.id} what={blockText.tx.id} />{#if block.status === 'final'}<ProofLink
-                    subject={`transaction/${block.hash}/${place}`}
+                    subject={`transaction/${block.hash}/${index}`}
                     what={proofLinkText.transaction}
                   />{/if}
-                {#each factsOf(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton {fact} />{/each}</td
+                {#each disputesFor(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton {fact} />{/each}</td
               ></tr
             >
           {/each}
@@ -197,11 +197,11 @@
       <section class="card" aria-labelledby="opinions">
         <h2 id="opinions">{blockText.opinions}</h2>
         <ul class="stack">
-          {#each block.opinions as { judge, name, verdict, reasons } (judge)}
-            {@const said = reasons.flatMap(({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? [])}
+          {#each block.opinions as { judge: evaluator, name, verdict, reasons } (evaluator)}
+            {@const reasonTexts = reasons.flatMap(({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? [])}
             <li>
-              <Agent publicKey={judge} {name} />
-              <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{said.length > 0 ? `: ${said.join(', ')}` : ''}
+              <AgentLabel publicKey={evaluator} {name} />
+              <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{reasonTexts.length > 0 ? `: ${reasonTexts.join(', ')}` : ''}
             </li>
           {/each}
         </ul>
@@ -212,14 +212,14 @@
     {#if session.live && block.height > 0 && status === 'final'}<BlockCheck id={block.hash} />{/if}
     <section class="card">
       <h2>{t.inLine}</h2>
-      {#if block.candidates.length > 0}<LineTable
+      {#if block.candidates.length > 0}<ProposerRankingTable
           candidates={block.candidates}
           {rules}
           winner={status === 'final' || status === 'notarised' ? block.proposer : null}
           decided={status === 'final'}
         />{:else}<p class="muted">{blockText.noCandidates}</p>{/if}
     </section>
-  {:else if light && answer && !answer.ok}
+  {:else if light && response && !response.ok}
     <BlockCheck {id} />
   {/if}
 </div>

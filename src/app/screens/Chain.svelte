@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { pastedBlock } from '../../core/pasted'
+  import { parsePastedBlock } from '../../core/pasted'
   import { chainText } from '../i18n/chain'
   import { useApp } from '../context'
   import { blockHref } from '../routes'
   import { clockTime, shortHash } from '../logic/format'
   import { blocksWonBy, matchingBlocks } from '../logic/search'
-  import { shownStatus, STATUS_ICON, votesSeen } from '../logic/blockStatus'
+  import { displayStatus, STATUS_ICON, hasVoteCounts } from '../logic/blockStatus'
   import { statusText } from '../logic/statusText'
-  import { layoutTree, TREE_LANES } from '../logic/tree'
-  import Agent from '../components/Agent.svelte'
+  import { layoutTree, MAX_TREE_LANES } from '../logic/tree'
+  import AgentLabel from '../components/Agent.svelte'
   import BlockTree, { LANE_PX } from '../components/BlockTree.svelte'
-  import Segments from '../components/Segments.svelte'
+  import SegmentedControl from '../components/Segments.svelte'
   import Table from '../components/Table.svelte'
 
   /**
@@ -23,57 +23,57 @@
    * The number of heights on one page. It fills a few screens, and a phone can lay it out in one
    * frame.
    */
-  const HEIGHTS_SHOWN = 40
-  const WORDS_PX = 200
+  const HEIGHTS_PER_PAGE = 40
+  const LABEL_WIDTH_PX = 200
 
   /** Restores the view, search and page when the user navigates back from a block. */
-  const { kept } = router
-  const before = { shape: 'tree', typed: '', asked: '', isMine: false, page: 0, ...kept } as {
+  const { screenState } = router
+  const restored = { shape: 'tree', typed: '', asked: '', isMine: false, page: 0, ...screenState } as {
     shape: 'tree' | 'table'
     typed: string
     asked: string
     isMine: boolean
     page: number
   }
-  let shape = $state(before.shape)
-  let typed = $state(before.typed)
-  let asked = $state(before.asked)
+  let shape = $state(restored.shape)
+  let typed = $state(restored.typed)
+  let asked = $state(restored.asked)
   /** Whether to list only the blocks won by this tab's node. */
-  let isMine = $state(before.isMine)
-  let missed = $state('')
+  let isMine = $state(restored.isMine)
+  let unmatchedQuery = $state('')
   /** The current page of heights, where 0 is the newest. */
-  let page = $state(before.page)
-  $effect(() => void Object.assign(kept, { shape, typed, asked, isMine, page }))
+  let page = $state(restored.page)
+  $effect(() => void Object.assign(screenState, { shape, typed, asked, isMine, page }))
 
   const view = $derived(session.view)
   let width = $state(0)
   /** The most tree lanes that still leave space for the labels beside them. */
-  const room = $derived(Math.max(2, Math.min(TREE_LANES, Math.floor((width - WORDS_PX) / LANE_PX))))
-  const tree = $derived(view.chain ? layoutTree(view.chain, room) : null)
-  const pages = $derived(Math.max(1, Math.ceil((tree?.rows.length ?? 0) / HEIGHTS_SHOWN)))
-  const rows = $derived(tree?.rows.slice(page * HEIGHTS_SHOWN, (page + 1) * HEIGHTS_SHOWN) ?? [])
-  const own = $derived(session.live && view.me ? blocksWonBy(view.chain?.blocks ?? [], view.me.publicKey) : [])
-  const found = $derived(isMine ? own : asked === '' ? null : matchingBlocks(view.chain?.blocks ?? [], asked))
+  const maxLanes = $derived(Math.max(2, Math.min(MAX_TREE_LANES, Math.floor((width - LABEL_WIDTH_PX) / LANE_PX))))
+  const tree = $derived(view.chain ? layoutTree(view.chain, maxLanes) : null)
+  const pages = $derived(Math.max(1, Math.ceil((tree?.rows.length ?? 0) / HEIGHTS_PER_PAGE)))
+  const rows = $derived(tree?.rows.slice(page * HEIGHTS_PER_PAGE, (page + 1) * HEIGHTS_PER_PAGE) ?? [])
+  const ownBlocks = $derived(session.live && view.me ? blocksWonBy(view.chain?.blocks ?? [], view.me.publicKey) : [])
+  const found = $derived(isMine ? ownBlocks : asked === '' ? null : matchingBlocks(view.chain?.blocks ?? [], asked))
   const listed = $derived(
     found ?? [...(view.chain?.blocks ?? [])].filter(b => rows.some(row => row.height === b.height)).sort((a, b) => b.height - a.height || a.rank - b.rank)
   )
 
   async function find(event: SubmitEvent) {
     event.preventDefault()
-    missed = ''
+    unmatchedQuery = ''
     asked = ''
     isMine = false
     if (typed.trim() === '') return
-    const named = pastedBlock(typed)
-    if (named !== null) {
-      const result = await session.block(named)
+    const blockId = parsePastedBlock(typed)
+    if (blockId !== null) {
+      const result = await session.block(blockId)
       if (result.ok) return router.go(blockHref(result.value.hash))
     }
-    const wanted = String(named ?? typed.trim().toLowerCase())
-    const [hit, ...more] = matchingBlocks(view.chain?.blocks ?? [], wanted)
-    if (hit !== undefined && named !== null && more.length === 0) router.go(blockHref(hit.hash))
-    else if (hit !== undefined) asked = wanted
-    else missed = wanted
+    const query = String(blockId ?? typed.trim().toLowerCase())
+    const [hit, ...more] = matchingBlocks(view.chain?.blocks ?? [], query)
+    if (hit !== undefined && blockId !== null && more.length === 0) router.go(blockHref(hit.hash))
+    else if (hit !== undefined) asked = query
+    else unmatchedQuery = query
   }
 </script>
 
@@ -88,10 +88,10 @@
       <label class="visually-hidden" for="find">{chainText.searchLabel}</label>
       <input id="find" type="search" bind:value={typed} placeholder={chainText.search} autocomplete="off" />
       <button class="button" type="submit">{chainText.go}</button>
-      {#if own.length > 0 && !isMine}<button class="button" type="button" onclick={() => (isMine = true)}>{chainText.mine}</button>{/if}
+      {#if ownBlocks.length > 0 && !isMine}<button class="button" type="button" onclick={() => (isMine = true)}>{chainText.mine}</button>{/if}
     </form>
   </header>
-  {#if missed !== ''}<p role="alert">{chainText.nothing(missed)}</p>{/if}
+  {#if unmatchedQuery !== ''}<p role="alert">{chainText.nothing(unmatchedQuery)}</p>{/if}
 
   <section class="card stack far" aria-label={chainText.heading} bind:clientWidth={width}>
     <div class="tools">
@@ -100,7 +100,7 @@
         <button class="button" type="button" onclick={() => ((asked = ''), (isMine = false))}>{chainText.clear}</button>
       {:else}
         <p class="muted">{rows.length > 0 ? chainText.range(rows.at(-1)!.height, rows[0]!.height) : chainText.empty}</p>
-        <Segments
+        <SegmentedControl
           label={chainText.viewLabel}
           options={[
             ['tree', chainText.tree],
@@ -112,17 +112,17 @@
     </div>
     {#if tree && shape === 'tree' && !found}
       <p class="muted small">{chainText.legend}</p>
-      <BlockTree {rows} lanes={tree.lanes} lines={view.lines} me={session.live ? (view.me?.publicKey ?? null) : null} />
+      <BlockTree {rows} lanes={tree.lanes} lines={view.rankings} me={session.live ? (view.me?.publicKey ?? null) : null} />
     {:else}
       <Table label={chainText.table} columns={Object.values(chainText.column)}>
         {#each listed as block (block.hash)}
-          {@const status = shownStatus(block, view.lines.get(block.height)?.candidates)}
+          {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
           <tr>
             <td><a class="row-link" href={blockHref(block.hash)}>#{block.height}</a></td>
             <td class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</td>
-            <td><Agent publicKey={block.proposer} name={block.proposerName} mine={session.live && view.me?.publicKey === block.proposer} /></td>
+            <td><AgentLabel publicKey={block.proposer} name={block.proposerName} mine={session.live && view.me?.publicKey === block.proposer} /></td>
             <td>{block.rank + 1}</td>
-            <td>{votesSeen(block) ? `${block.notarisedWeight} / ${block.totalWeight}` : ''}</td>
+            <td>{hasVoteCounts(block) ? `${block.notarisedWeight} / ${block.totalWeight}` : ''}</td>
             <td>{block.transactions ?? chainText.notSent}</td>
             <td>{clockTime(block.timestamp)}</td>
             <td><code>{shortHash(block.hash)}</code></td>
@@ -134,7 +134,7 @@
     {#if !found && pages > 1}
       <div class="tools">
         {#if page > 0}<button class="button" type="button" onclick={() => (page = 0)}>{chainText.newer}</button>{/if}
-        {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}>{chainText.older(HEIGHTS_SHOWN)}</button>{/if}
+        {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}>{chainText.older(HEIGHTS_PER_PAGE)}</button>{/if}
       </div>
     {/if}
     {#if !found && page >= pages - 1 && (view.chain?.from ?? 0) > 1}<p class="muted small">{chainText.below}</p>{/if}

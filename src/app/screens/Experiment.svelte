@@ -3,14 +3,14 @@
   import { t } from '../i18n'
   import { provideApp, useApp } from '../context'
   import { familyText } from '../logic/families'
-  import { halfOf, simulatedNodes } from '../logic/ring'
-  import { practiceOf } from '../state/practice'
+  import { firstHalfSize, simulatedNodes } from '../logic/ring'
+  import { createPracticeSession } from '../state/practice'
   import { simulationQuery } from '../state/simulation/simState.svelte'
-  import Chips from '../components/Chips.svelte'
+  import FaultButtons from '../components/Chips.svelte'
   import CopyButton from '../components/CopyButton.svelte'
   import FamilyChoice from '../components/FamilyChoice.svelte'
-  import Feed from '../components/Feed.svelte'
-  import RoomPicture from '../components/RoomPicture.svelte'
+  import EventFeed from '../components/Feed.svelte'
+  import RoomOverview from '../components/RoomPicture.svelte'
 
   /**
    * The practice room: a simulation in which the user can try other rules and inject faults without
@@ -18,7 +18,7 @@
    */
   const app = useApp()
   const { session } = app
-  provideApp({ ...app, session: practiceOf(session) })
+  provideApp({ ...app, session: createPracticeSession(session) })
 
   const { simulation } = session
   const nodes = $derived(simulatedNodes(session.sim.nodes, session.sim.agents))
@@ -37,21 +37,21 @@
   })
 </script>
 
-<RoomPicture {nodes} open torn={session.sim.split ? halfOf(nodes.length) : null}>
-  {#snippet words()}
+<RoomOverview {nodes} showsMessages firstHalfCount={session.sim.split ? firstHalfSize(nodes.length) : null}>
+  {#snippet heading()}
     <h1 tabindex="-1">{t.experiment.heading}</h1>
     <p class="muted">{t.experiment.lead}</p>
   {/snippet}
-  {#snippet act()}<Chips />{/snippet}
-</RoomPicture>
+  {#snippet actions()}<FaultButtons />{/snippet}
+</RoomOverview>
 {#if simulation.failure !== null}<p class="card" role="alert">{t.experiment.failed(simulation.failure)}</p>{/if}
 <section class="card stack wide" aria-label={t.experiment.rules}>
   <h2>{t.experiment.rules}</h2>
-  <FamilyChoice families={session.sim.status?.room.families ?? []} rules={simulation.rules} onchoose={rules => void simulation.playBy(rules)} />
+  <FamilyChoice families={session.sim.status?.room.families ?? []} rules={simulation.rules} onchoose={rules => void simulation.changeRules(rules)} />
   <p>{t.now.lead(family.rule)}</p>
   <p class="muted small seed">{t.now.simSeed} <code>{seed}</code> <CopyButton text={seedLink} what={t.now.copySeed} /></p>
 </section>
-<Feed view={session.sim} wallClock={false} />
+<EventFeed view={session.sim} wallClock={false} />
 {#if session.live}{#await import('../classroom/RealRoom.svelte') then { default: RealRoom }}<RealRoom />{/await}{/if}
 
 <style>

@@ -4,8 +4,8 @@
   import { useApp } from '../context'
   import { LEARN_HREF, MESSAGES_HREF } from '../logic/learnLinks'
   import type { Route } from '../routes'
-  import Places from '../components/Places.svelte'
-  import Concepts from './learn/Concepts.svelte'
+  import TabLinks from '../components/Places.svelte'
+  import ConceptChapters from './learn/Concepts.svelte'
 
   /**
    * The Learn screen, which explains the protocol with live numbers from the current room and
@@ -22,9 +22,9 @@
 </script>
 
 <h1 tabindex="-1">{learnText.heading}</h1>
-<Places label={learnText.pages} {places} />
+<TabLinks label={learnText.pages} {places} />
 {#if route.page === 'concepts'}
-  <Concepts />
+  <ConceptChapters />
 {:else}
   {#await import('./learn/Messages.svelte')}
     <p class="muted">{t.loadingScreen}</p>

@@ -2,19 +2,19 @@
   import type { Route } from '../routes'
   import { memeText } from '../i18n/memes'
   import { GALLERY_HREF } from '../routes'
-  import { Hidden } from '../memes/hidden.svelte'
+  import { HiddenMemes } from '../memes/hidden.svelte'
   import { useApp } from '../context'
   import { browserStorage } from '../state/remembered'
   import Gallery from './memes/Gallery.svelte'
   import MemeDetail from './memes/MemeDetail.svelte'
-  import Studio from './memes/Studio.svelte'
+  import MemeStudio from './memes/Studio.svelte'
 
   /** The Memes screen, with a studio for creating memes and a gallery of the memes on the chain. */
   let { route }: { route: Extract<Route, { screen: 'memes' }> } = $props()
   const { session } = useApp()
-  const hidden = new Hidden(browserStorage())
+  const hidden = new HiddenMemes(browserStorage())
   $effect(hidden.follow)
-  $effect(() => (route.view === 'studio' ? undefined : session.tab.social.begin()))
+  $effect(() => (route.view === 'studio' ? undefined : session.tab.social.subscribe()))
   const tabs = $derived([
     { href: '#/memes', text: memeText.tabs.studio, current: route.view === 'studio' },
     { href: GALLERY_HREF, text: memeText.tabs.gallery, current: route.view !== 'studio' }
@@ -31,7 +31,7 @@
   </nav>
 </header>
 {#if route.view === 'studio'}
-  <Studio remixOf={route.meme} />
+  <MemeStudio remixOf={route.meme} />
 {:else if route.view === 'meme' && route.meme !== null}
   <MemeDetail id={route.meme} {hidden} />
 {:else}

@@ -2,11 +2,11 @@
   import { miningText as m } from '../i18n/mining'
   import { useApp } from '../context'
   import NodeNeeded from '../components/NodeNeeded.svelte'
-  import ChecksCard from './miner/ChecksCard.svelte'
-  import ClaimsCard from './miner/ClaimsCard.svelte'
-  import HistoryCard from './miner/HistoryCard.svelte'
-  import NextCard from './miner/NextCard.svelte'
-  import SpaceCard from './miner/SpaceCard.svelte'
+  import EligibilityCard from './miner/ChecksCard.svelte'
+  import OwnTurnsCard from './miner/ClaimsCard.svelte'
+  import WinHistoryCard from './miner/HistoryCard.svelte'
+  import NextBlockCard from './miner/NextCard.svelte'
+  import PlotsCard from './miner/SpaceCard.svelte'
   import './cards.css'
 
   /**
@@ -25,8 +25,8 @@
 {:else}
   <p class="muted lead">{m.lead}</p>
   <div class="cards spaced">
-    <div class="column"><NextCard {mining} /><ChecksCard {mining} /><ClaimsCard {mining} /></div>
-    <div class="column"><SpaceCard next={mining.next_height} /><HistoryCard {mining} /></div>
+    <div class="column"><NextBlockCard {mining} /><EligibilityCard {mining} /><OwnTurnsCard {mining} /></div>
+    <div class="column"><PlotsCard next={mining.next_height} /><WinHistoryCard {mining} /></div>
   </div>
 {/if}
 

@@ -18,7 +18,7 @@
       </li>
     {/each}
   </ul>
-  <p class="muted">{text.dataKept}</p>
+  <p class="muted">{text.dataUnchanged}</p>
   <div class="actions">
     <button class="button primary" type="button" onclick={() => location.reload()}>{text.reload}</button>
     <a class="button" href="#/learn">{text.learn}</a>

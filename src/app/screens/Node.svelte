@@ -4,13 +4,13 @@
   import { storageText } from '../i18n/storage'
   import JoinPanel from '../components/JoinPanel.svelte'
   import DepositCard from './node/DepositCard.svelte'
-  import EndCard from './node/EndCard.svelte'
+  import StopOrEraseCard from './node/EndCard.svelte'
   import HealthCard from './node/HealthCard.svelte'
   import IdentityCard from './node/IdentityCard.svelte'
   import ImportNodeDialog from './node/ImportNodeDialog.svelte'
   import LogCard from './node/LogCard.svelte'
   import MembershipCard from './node/MembershipCard.svelte'
-  import MissingCard from './node/MissingCard.svelte'
+  import MissingFeaturesCard from './node/MissingCard.svelte'
   import PeersCard from './node/PeersCard.svelte'
   import RoleCard from './node/RoleCard.svelte'
   import RoomCard from './node/RoomCard.svelte'
@@ -23,17 +23,17 @@
   /** The Node screen, which shows the status and controls of this tab's node. */
   const { session } = useApp()
   let importing = $state(false)
-  const deposits = $derived(session.node.status?.room.membership === 'stake')
+  const usesDeposits = $derived(session.node.status?.room.membership === 'stake')
 </script>
 
 <h1 tabindex="-1">{nodeText.heading}</h1>
 {#if session.live}
   <div class="cards spaced" style:--second="1.15fr">
     <div class="column">
-      <IdentityCard /><RoleCard /><MembershipCard /><TransferCard />{#if deposits}<DepositCard />{/if}<TestnetCard />
+      <IdentityCard /><RoleCard /><MembershipCard /><TransferCard />{#if usesDeposits}<DepositCard />{/if}<TestnetCard />
     </div>
     <div class="column"><RoomCard /><PeersCard /><TransportsCard /><StorageCard /></div>
-    <div class="column wide"><MissingCard /><HealthCard /><LogCard /><EndCard /></div>
+    <div class="column wide"><MissingFeaturesCard /><HealthCard /><LogCard /><StopOrEraseCard /></div>
   </div>
 {:else}
   <p>{nodeText.notYet}</p>

@@ -3,13 +3,13 @@
   import { useApp } from '../context'
   import { liveNodes, simulatedNodes } from '../logic/ring'
   import { familyText } from '../logic/families'
-  import { PIECES } from '../pieces'
-  import { FIRST_SIMULATION } from '../state/simulation/simState.svelte'
-  import Feed from '../components/Feed.svelte'
+  import { LAZY_COMPONENTS } from '../pieces'
+  import { DEFAULT_SIMULATION } from '../state/simulation/simState.svelte'
+  import EventFeed from '../components/Feed.svelte'
   import JoinPanel from '../components/JoinPanel.svelte'
-  import RoomPicture from '../components/RoomPicture.svelte'
+  import RoomOverview from '../components/RoomPicture.svelte'
   import FirstSteps from '../components/FirstSteps.svelte'
-  import Deeds from '../live/Deeds.svelte'
+  import RecentEventList from '../live/Deeds.svelte'
   import Headline from '../live/Headline.svelte'
   import Poll from '../live/Poll.svelte'
 
@@ -23,23 +23,23 @@
   const nodes = $derived(session.live ? liveNodes(view.agents, view.peers, view.status) : simulatedNodes(session.sim.nodes, view.agents))
 </script>
 
-<RoomPicture {nodes} below={session.live} onseat={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}>
-  {#snippet words()}
+<RoomOverview {nodes} below={session.live} onjoin={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}>
+  {#snippet heading()}
     {#if session.live && view.status}
       <h1 class="live" tabindex="-1">
         <Headline {nodes} />
       </h1>
-      <Deeds {nodes} />
+      <RecentEventList {nodes} />
       {#if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p class="muted">{t.start.noServer}</p>{/if}
     {:else}
-      <h1 tabindex="-1">{t.now.heading(session.sim.nodes.length || FIRST_SIMULATION.nodes, familyText(session.simulation.rules).question)}</h1>
+      <h1 tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes, familyText(session.simulation.rules).question)}</h1>
       <p class="muted">{t.now.joinNote}</p>
     {/if}
   {/snippet}
-  {#snippet act()}
-    {#if session.live}{#await PIECES.doings() then { default: LiveActions }}<LiveActions {nodes} />{/await}{:else}<JoinPanel />{/if}
+  {#snippet actions()}
+    {#if session.live}{#await LAZY_COMPONENTS.actions() then { default: LiveActions }}<LiveActions {nodes} />{/await}{:else}<JoinPanel />{/if}
   {/snippet}
-</RoomPicture>
+</RoomOverview>
 {#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
 {#if session.live}
   <Poll />
@@ -48,10 +48,10 @@
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
     {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}>{t.now.guide}</a>{/if}
-    {#await PIECES.letters() then { default: ClassCodeEntry }}<ClassCodeEntry />{/await}
+    {#await LAZY_COMPONENTS.letters() then { default: ClassCodeEntry }}<ClassCodeEntry />{/await}
   </div>
 {/if}
-<Feed {view} wallClock={session.live} />
+<EventFeed {view} wallClock={session.live} />
 
 <style>
   /*

@@ -1,25 +1,25 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { fileText, notUnicode } from '../../bridge/fileText'
+  import { decodeTextFile, notUnicodeMessage } from '../../bridge/fileText'
   import type { ProofReport } from '../../core/proof/check'
-  import { pastedBlock, pastedJson } from '../../core/pasted'
+  import { parsePastedBlock, extractPastedJson } from '../../core/pasted'
   import { useApp } from '../context'
   import { byCheckpointText } from '../i18n/finalisedBy'
   import { proofText } from '../i18n/proof'
   import { proofHref, type Route } from '../routes'
-  import { amountText } from '../logic/amount'
+  import { formatAmount } from '../logic/amount'
   import { shortHash } from '../logic/format'
   import { pickedFiles } from '../logic/pickedFiles'
   import { agentSentence, blockHeight, flipByte, isAlterable, provedBlock, provedRows } from '../logic/proofGroups'
   import { saveFile } from '../saveFile'
   import CopyButton from '../components/CopyButton.svelte'
-  import Ladder from './proof/Ladder.svelte'
+  import ProofStepList from './proof/Ladder.svelte'
 
   /**
    * The largest proof file that is read. The checker accepts eight million characters, and Windows
    * may have saved each as two bytes.
    */
-  const FILE_BYTES = 16 * 1024 * 1024
+  const MAX_FILE_BYTES = 16 * 1024 * 1024
 
   /**
    * The Proof screen, which verifies a proof step by step. The proof comes from a file or from this
@@ -36,18 +36,18 @@
   let current = $state(0)
   let pasted = $state('')
   let height = $state('')
-  const block = $derived(pastedBlock(height))
+  const block = $derived(parsePastedBlock(height))
   let dropping = $state(false)
   let picker = $state<HTMLInputElement>()
   const file = $derived(versions.at(-1) ?? null)
-  const altered = $derived(Math.max(0, versions.length - 1))
-  const rows = $derived(report ? provedRows(report, amountText) : [])
-  const own = $derived(session.live && session.view.status?.networkId === report?.network)
+  const alterationCount = $derived(Math.max(0, versions.length - 1))
+  const rows = $derived(report ? provedRows(report, formatAmount) : [])
+  const isOwnNetwork = $derived(session.live && session.view.status?.networkId === report?.network)
   const what = $derived.by(() => {
     if (report?.proved?.kind === 'transaction') return proofText.what.transaction
     if (report?.proved?.kind !== 'state') return proofText.what.head
     const block = blockHeight(report)
-    return block === null ? (agentSentence(report, amountText) ?? proofText.what.state(report.proved.path)) : proofText.what.block(block)
+    return block === null ? (agentSentence(report, formatAmount) ?? proofText.what.state(report.proved.path)) : proofText.what.block(block)
   })
 
   /**
@@ -57,7 +57,7 @@
   let finalisedBy = $state('')
   $effect(() => {
     finalisedBy = ''
-    const proved = own && report?.ok ? provedBlock(report) : null
+    const proved = isOwnNetwork && report?.ok ? provedBlock(report) : null
     if (proved === null) return
     let isCurrent = true
     void untrack(() => session.block(proved)).then(found => {
@@ -73,17 +73,17 @@
     return () => connection.close()
   })
 
-  let run = 0
+  let latestCheckId = 0
   /**
    * Verifies the last version in `next` and shows the result.
    * @param showFailure Whether to jump to the first failing step, or to the first step if none
    *   fails.
    */
   async function check(next: string[], showFailure: boolean) {
-    const mine = ++run
+    const checkId = ++latestCheckId
     busy = 'checking'
     const result = await connection.api.check(next.at(-1)!)
-    if (mine !== run) return
+    if (checkId !== latestCheckId) return
     busy = ''
     if (!result.ok) {
       problem = result.message
@@ -96,7 +96,7 @@
     else current = Math.min(current, result.value.steps.length - 1)
   }
 
-  async function ask(subject: string) {
+  async function requestProof(subject: string) {
     busy = 'asking'
     problem = ''
     const result = await session.tab.ask(api => api.prove(subject))
@@ -108,21 +108,21 @@
   async function flip(pointer: string, byte: number) {
     if (file === null || !isAlterable(file, pointer)) return
     await check([...versions, flipByte(file, pointer, byte)], true)
-    announcer.answer(report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds)
+    announcer.announceNow(report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds)
   }
 
   /** Flips the middle byte of one of the current step's inputs. */
   function tamper() {
-    const fits = report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
+    const alterableInputs = report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
     // Prefer the sibling hash of a pair, because no other step reads it.
-    const input = fits.find(({ label }) => label === 'sibling') ?? fits[0]
+    const input = alterableInputs.find(({ label }) => label === 'sibling') ?? alterableInputs[0]
     if (input) void flip(input.pointer, Math.floor(input.value.length / 4))
   }
 
   const undo = () => void check(versions.slice(0, -1), true)
 
-  function forget() {
-    run++
+  function reset() {
+    latestCheckId++
     versions = []
     report = null
     problem = ''
@@ -130,17 +130,17 @@
     if (route.subject !== null) location.hash = '#/proof'
   }
 
-  async function take(files: Iterable<File> | undefined) {
+  async function openFile(files: Iterable<File> | undefined) {
     const [first] = files ?? []
     if (!first) return
-    forget()
-    const text = first.size > FILE_BYTES ? null : fileText(await first.arrayBuffer())
-    if (first.size > FILE_BYTES) problem = proofText.tooLong
-    else if (text === null) problem = notUnicode(first.name)
-    else await check([pastedJson(text)], true)
+    reset()
+    const text = first.size > MAX_FILE_BYTES ? null : decodeTextFile(await first.arrayBuffer())
+    if (first.size > MAX_FILE_BYTES) problem = proofText.tooLong
+    else if (text === null) problem = notUnicodeMessage(first.name)
+    else await check([extractPastedJson(text)], true)
   }
 
-  function go(step: number) {
+  function goToStep(step: number) {
     current = Math.max(0, Math.min((report?.steps.length ?? 1) - 1, step))
     requestAnimationFrame(() => document.querySelector(`[data-step="${current}"]`)?.scrollIntoView({ block: 'nearest' }))
   }
@@ -148,15 +148,15 @@
   function onkeydown(event: KeyboardEvent) {
     if (report === null || event.ctrlKey || event.metaKey || event.altKey || (event.target as HTMLElement).closest('input, textarea, select, dialog')) return
     if (!session.settings.shortcuts) return
-    if (event.key === '.') go(current + 1)
-    else if (event.key === ',') go(current - 1)
+    if (event.key === '.') goToStep(current + 1)
+    else if (event.key === ',') goToStep(current - 1)
   }
 
   /** If the route names a value, request its proof as soon as this tab's node is running. */
   $effect(() => {
     const { subject } = route
     // The route has no subject while the user is navigating to another screen.
-    if (typeof subject === 'string' && session.live) void ask(subject)
+    if (typeof subject === 'string' && session.live) void requestProof(subject)
   })
 </script>
 
@@ -170,7 +170,7 @@
   ondrop={event => {
     event.preventDefault()
     dropping = false
-    void take(event.dataTransfer?.files)
+    void openFile(event.dataTransfer?.files)
   }}
 />
 
@@ -182,14 +182,14 @@
     <div class="card problem stack" role="alert">
       <h2>{proofText.failed}</h2>
       <p>{problem}</p>
-      {#if route.subject !== null && session.live}<button class="button" type="button" onclick={() => ask(route.subject!)}>{proofText.again}</button>{/if}
+      {#if route.subject !== null && session.live}<button class="button" type="button" onclick={() => requestProof(route.subject!)}>{proofText.again}</button>{/if}
     </div>
   {/if}
   <form
     class={['card', 'drop', 'stack', 'wide', dropping && 'dropping']}
     onsubmit={event => {
       event.preventDefault()
-      void check([pastedJson(pasted)], true)
+      void check([extractPastedJson(pasted)], true)
     }}
   >
     <label for="proof-text">{proofText.paste}</label>
@@ -197,7 +197,7 @@
     <div class="buttons flow">
       <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy !== ''}>{proofText.check}</button>
       <button class="button" type="button" onclick={() => picker?.click()}>{proofText.open}</button>
-      <input bind:this={picker} type="file" accept=".json,application/json,text/plain" hidden onchange={event => take(pickedFiles(event.currentTarget))} />
+      <input bind:this={picker} type="file" accept=".json,application/json,text/plain" hidden onchange={event => openFile(pickedFiles(event.currentTarget))} />
       {#if session.live}<a class="button" href={proofHref('head')}>{proofText.head}</a>{/if}
     </div>
     {#if !session.live}<p class="muted small">{proofText.noNode}</p>{/if}
@@ -230,20 +230,20 @@
         <p class="muted small">
           {report.checkpoint
             ? proofText.fromCheckpoint(report.checkpoint.height)
-            : own
+            : isOwnNetwork
               ? proofText.ownNetwork
               : proofText.otherNetwork(shortHash(report.network, 12))}
         </p>
       {:else}
         <p>{proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length)}</p>
-        {#if altered > 0}<p class="muted small">{proofText.tampered(altered)}</p>{/if}
+        {#if alterationCount > 0}<p class="muted small">{proofText.tampered(alterationCount)}</p>{/if}
       {/if}
       {#if problem !== ''}<p role="alert">{problem}</p>{/if}
     </div>
     <div class="buttons flow">
       <CopyButton text={file} what={proofText.file} label={proofText.copy} />
       <button class="button" type="button" onclick={() => saveFile(`proof-${report?.height ?? 0}.json`, file)}>{proofText.save}</button>
-      <button class="button plain" type="button" onclick={forget}>{proofText.another}</button>
+      <button class="button plain" type="button" onclick={reset}>{proofText.another}</button>
     </div>
   </section>
 
@@ -263,16 +263,16 @@
     <header class="bar">
       <h2>{proofText.ladder}</h2>
       <div class="buttons flow">
-        <button class="button icon" type="button" aria-label={proofText.back} onclick={() => go(current - 1)} disabled={current === 0}>‹</button>
+        <button class="button icon" type="button" aria-label={proofText.back} onclick={() => goToStep(current - 1)} disabled={current === 0}>‹</button>
         <span class="position">{proofText.position(current + 1, report.steps.length)}</span>
-        <button class="button icon" type="button" aria-label={proofText.next} onclick={() => go(current + 1)} disabled={current === report.steps.length - 1}
+        <button class="button icon" type="button" aria-label={proofText.next} onclick={() => goToStep(current + 1)} disabled={current === report.steps.length - 1}
           >›</button
         >
         <button class="button danger" type="button" onclick={tamper} title={proofText.tamperHint} disabled={busy !== ''}>{proofText.tamper}</button>
-        <button class="button" type="button" onclick={undo} disabled={altered === 0 || busy !== ''}>{proofText.undo}</button>
+        <button class="button" type="button" onclick={undo} disabled={alterationCount === 0 || busy !== ''}>{proofText.undo}</button>
       </div>
     </header>
-    <Ladder {report} {file} {current} onstep={go} onflip={flip} />
+    <ProofStepList {report} {file} {current} onstep={goToStep} onflip={flip} />
     <p class="muted small keys">{proofText.keys}</p>
   </section>
 {/if}

@@ -17,20 +17,20 @@
   const damaged = $derived(route.checkpoint === 'damaged')
   const checkpoint = $derived(route.checkpoint === 'damaged' ? null : route.checkpoint)
   const room = $derived({ networkId: route.networkId, relays: route.relays, checkpoint })
-  const plain = $derived(roomHref(route.networkId, route.relays))
-  const inIt = $derived(session.live && session.node.status?.networkId === route.networkId)
-  let pressed = $state(false)
+  const hrefWithoutCheckpoint = $derived(roomHref(route.networkId, route.relays))
+  const isInRoom = $derived(session.live && session.node.status?.networkId === route.networkId)
+  let hasSubmitted = $state(false)
   /** An existing agent in this browser keeps its name. Only a new agent is asked for one. */
-  const known = session.settings.name
-  const suggested = known ?? suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
-  let typed = $state(suggested)
-  const name = $derived(typed.trim() || suggested)
+  const savedName = session.settings.name
+  const suggested = savedName ?? suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
+  let nameInput = $state(suggested)
+  const name = $derived(nameInput.trim() || suggested)
 
-  const refused = $derived(pressed && session.tab.phase === 'failed' && session.tab.failure?.code === 'bad-name')
+  const isNameRejected = $derived(hasSubmitted && session.tab.phase === 'failed' && session.tab.failure?.code === 'bad-name')
 
   async function join(event: SubmitEvent) {
     event.preventDefault()
-    pressed = true
+    hasSubmitted = true
     if (session.live) await session.tab.stop()
     await session.tab.join(room, name)
     if (session.live) router.go('#/')
@@ -51,25 +51,25 @@
     {/if}
     {#if damaged}
       <p class="error" role="alert">{checkpointText.damaged}</p>
-      <a class="button" href={plain}>{checkpointText.without}</a>
-    {:else if inIt}
+      <a class="button" href={hrefWithoutCheckpoint}>{checkpointText.without}</a>
+    {:else if isInRoom}
       <p>{checkpoint ? checkpointText.running : joinText.already}</p>
       <a class="button primary" href="#/">{joinText.goNow}</a>
-    {:else if !pressed || refused || session.tab.phase === 'simulation'}
+    {:else if !hasSubmitted || isNameRejected || session.tab.phase === 'simulation'}
       {#if checkpoint}<p>{checkpointText.trusts}</p>{/if}
       <form class="stack" onsubmit={join} novalidate>
-        {#if known === null}
+        {#if savedName === null}
           <label class="stack"
             >{joinText.name}
-            <input bind:value={typed} maxlength="32" autocomplete="nickname" spellcheck="false" enterkeyhint="go" aria-describedby="name-note name-error" />
+            <input bind:value={nameInput} maxlength="32" autocomplete="nickname" spellcheck="false" enterkeyhint="go" aria-describedby="name-note name-error" />
             <span id="name-note" class="muted small">{joinText.nameNote}</span></label
           >
         {/if}
-        <p id="name-error" class="error" role="alert">{refused ? joinText.badName : ''}</p>
+        <p id="name-error" class="error" role="alert">{isNameRejected ? joinText.badName : ''}</p>
         <button class="button primary" type="submit">{session.live ? joinText.switch(name) : joinText.join(name)}</button>
       </form>
       <p class="muted small">{joinText.note}</p>
-      {#if checkpoint}<p class="small"><a href={plain}>{checkpointText.without}</a></p>{/if}
+      {#if checkpoint}<p class="small"><a href={hrefWithoutCheckpoint}>{checkpointText.without}</a></p>{/if}
     {/if}
     <details>
       <summary>{joinText.details}</summary>
@@ -87,7 +87,7 @@
       </dl>
     </details>
   </section>
-  {#if pressed && !refused && session.tab.phase !== 'simulation'}<JoinPanel />{/if}
+  {#if hasSubmitted && !isNameRejected && session.tab.phase !== 'simulation'}<JoinPanel />{/if}
 </div>
 
 <style>

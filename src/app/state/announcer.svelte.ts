@@ -12,7 +12,7 @@ export class Announcer {
   /** The current announcement, or ''. */
   text = $state('')
   paused = $state(false)
-  #waiting: string | null = null
+  #pending: string | null = null
   /** A one-time announcement that stays queued until it has been shown. */
   #milestone: string | null = null
   #timer: ReturnType<typeof setTimeout> | null = null
@@ -21,39 +21,39 @@ export class Announcer {
    * Announces the text now, or after the current message. A newer message replaces one that is
    * still waiting.
    */
-  say(text: string): void {
+  announce(text: string): void {
     if (this.paused) return
-    this.#waiting = text
-    if (this.#timer === null) this.#next()
+    this.#pending = text
+    if (this.#timer === null) this.#showNext()
   }
 
   /** Announces a one-time event. Later ordinary messages can delay it but never replace it. */
-  celebrate(text: string): void {
+  announceMilestone(text: string): void {
     if (this.paused) return
     this.#milestone = text
-    if (this.#timer === null) this.#next()
+    if (this.#timer === null) this.#showNext()
   }
 
   /**
    * Announces the result of a user action (such as "Copied") immediately, ahead of any chain
    * events.
    */
-  answer(text: string): void {
+  announceNow(text: string): void {
     if (this.#timer !== null) clearTimeout(this.#timer)
     this.#timer = null
-    this.#waiting = text
-    this.#next()
+    this.#pending = text
+    this.#showNext()
   }
 
-  #next(): void {
-    const next = this.#waiting ?? this.#milestone
-    if (next === this.#waiting) this.#waiting = null
+  #showNext(): void {
+    const next = this.#pending ?? this.#milestone
+    if (next === this.#pending) this.#pending = null
     else this.#milestone = null
     this.text = next ?? ''
     if (next === null) {
       this.#timer = null
       return
     }
-    this.#timer = setTimeout(() => this.#next(), MESSAGE_GAP_MS)
+    this.#timer = setTimeout(() => this.#showNext(), MESSAGE_GAP_MS)
   }
 }

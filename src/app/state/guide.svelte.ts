@@ -1,14 +1,14 @@
 /** Holds the progress of the first-agent guide and persists it across reloads. */
 import type { TransactionIntent } from '../../bridge/api'
 import type { Hex } from '../../bridge/views'
-import { advance, currentStep, GUIDE_START, notice, saneProgress, skip } from '../logic/guide'
+import { advance, currentStep, INITIAL_PROGRESS, trackIntent, parseProgress, skip } from '../logic/guide'
 import type { GuideFacts, GuideProgress, GuideStep } from '../logic/guide'
-import { recall, remember, whenWritten } from './remembered'
+import { loadJson, saveJson, onStorageChange } from './remembered'
 
 const STORAGE_KEY = 'quorumble.guide'
 
 export class Guide {
-  progress = $state.raw<GuideProgress>(GUIDE_START)
+  progress = $state.raw<GuideProgress>(INITIAL_PROGRESS)
   readonly step = $derived(currentStep(this.progress))
   readonly #storage: Storage | null
 
@@ -18,39 +18,39 @@ export class Guide {
    */
   constructor(storage: Storage | null) {
     this.#storage = storage
-    this.progress = saneProgress(recall(storage, STORAGE_KEY))
+    this.progress = parseProgress(loadJson(storage, STORAGE_KEY))
   }
 
   /**
    * Keeps the progress in sync with other tabs.
    * @returns a function that stops syncing
    */
-  readonly follow = (): (() => void) => whenWritten(STORAGE_KEY, () => (this.progress = saneProgress(recall(this.#storage, STORAGE_KEY))))
+  readonly follow = (): (() => void) => onStorageChange(STORAGE_KEY, () => (this.progress = parseProgress(loadJson(this.#storage, STORAGE_KEY))))
 
   /** @returns the steps that this update completed */
-  look(facts: GuideFacts): GuideStep[] {
+  update(facts: GuideFacts): GuideStep[] {
     const before = this.progress
     const after = advance(before, facts)
     if (after === before) return []
-    this.#put(after)
+    this.#save(after)
     return (Object.keys(after.passed) as GuideStep[]).filter(step => after.passed[step] === 'done' && before.passed[step] !== 'done')
   }
 
-  notice(intent: TransactionIntent, meme: Hex | null): void {
-    const next = notice(this.progress, intent, meme)
-    if (next !== this.progress) this.#put(next)
+  trackIntent(intent: TransactionIntent, meme: Hex | null): void {
+    const next = trackIntent(this.progress, intent, meme)
+    if (next !== this.progress) this.#save(next)
   }
 
   skip(step: GuideStep): void {
-    this.#put(skip(this.progress, step))
+    this.#save(skip(this.progress, step))
   }
 
   restart(): void {
-    this.#put(GUIDE_START)
+    this.#save(INITIAL_PROGRESS)
   }
 
-  #put(progress: GuideProgress): void {
+  #save(progress: GuideProgress): void {
     this.progress = progress
-    remember(this.#storage, STORAGE_KEY, progress)
+    saveJson(this.#storage, STORAGE_KEY, progress)
   }
 }

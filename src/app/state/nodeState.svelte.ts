@@ -14,30 +14,30 @@ import type {
   MiningStatus,
   NodeInfoView,
   PeerView,
-  Pulse,
+  MessagePulse,
   RoundView,
   Status,
   StorageView,
   Update
 } from '../../bridge/views'
-import type { Line } from '../logic/line'
-import { keepRows } from '../logic/rows'
-import { markAt, markOfStranger } from '../marks/marks'
-import type { Mark } from '../marks/marks'
-import { show } from '../motion'
+import type { ProposerRanking } from '../logic/line'
+import { reuseUnchangedRows } from '../logic/rows'
+import { avatarAt, fallbackAvatar } from '../marks/marks'
+import type { Avatar } from '../marks/marks'
+import { batchChange } from '../motion'
 
 /**
  * Events retained for the feed. This covers about an hour in a quiet room and still scrolls well on
  * a phone.
  */
-export const EVENTS_KEPT = 200
+export const MAX_EVENTS = 200
 /**
  * Proposer rankings cached for the "Why?" panel. This covers the block strip and the newest part of
  * the tree.
  */
-export const ROUNDS_KEPT = 64
+export const MAX_CACHED_RANKINGS = 64
 
-export type PulseListener = (pulses: readonly Pulse[], dropped: number) => void
+export type MessageListener = (messages: readonly MessagePulse[], dropped: number) => void
 
 export class NodeState {
   status = $state.raw<Status | null>(null)
@@ -56,14 +56,14 @@ export class NodeState {
    * The proposer ranking by height, as last seen during each round. Holds at most
    * MAX_CACHED_RANKINGS heights.
    */
-  lines = $state.raw<ReadonlyMap<number, Line>>(new Map())
+  rankings = $state.raw<ReadonlyMap<number, ProposerRanking>>(new Map())
   /** When the last update arrived (Unix time in milliseconds), or 0 before the first update. */
   updatedAt = $state(0)
   /** When a peer was last connected (Unix time in milliseconds), or 0 if none has connected yet. */
   lastPeerAt = $state(0)
 
   readonly names = $derived(new Map<Hex, string>(this.agents.map(a => [a.publicKey, a.name])))
-  readonly #places = $derived(new Map<Hex, number>(this.agents.map((agent, place) => [agent.publicKey, place])))
+  readonly #agentIndexes = $derived(new Map<Hex, number>(this.agents.map((agent, index) => [agent.publicKey, index])))
   readonly me = $derived(this.agents.find(a => a.mine) ?? null)
   /**
    * The other agents that can receive a transaction, including online light nodes that do not vote.
@@ -73,12 +73,12 @@ export class NodeState {
   readonly rules = $derived<FamilyRules>({ family: this.status?.family ?? '', mode: this.status?.mode ?? '' })
   readonly blocks = $derived(new Map<Hex, BlockView>(this.chain?.blocks.map(b => [b.hash, b]) ?? []))
 
-  readonly #pulseListeners = new Set<PulseListener>()
+  readonly #messageListeners = new Set<MessageListener>()
 
-  markOf(publicKey: Hex): Mark {
+  avatarOf(publicKey: Hex): Avatar {
     // If this node is not registered yet, assume that it will get the next index.
-    const place = this.#places.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#places.size : undefined)
-    return place === undefined ? markOfStranger(publicKey) : markAt(place)
+    const index = this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
+    return index === undefined ? fallbackAvatar(publicKey) : avatarAt(index)
   }
 
   /** Returns the time in milliseconds on the clock that `round.startAt` and message events use. */
@@ -87,57 +87,57 @@ export class NodeState {
   }
 
   /** How fast the `now()` clock runs relative to real time. */
-  get pace(): number {
+  get speed(): number {
     return 1
   }
 
   apply(update: Update): void {
-    show(() => this.#take(update))
+    batchChange(() => this.#applyNow(update))
   }
 
-  #take(update: Update): void {
+  #applyNow(update: Update): void {
     const { status, chain, round, agents, peers, storage, info, mining, social, agent } = update.slices
     this.updatedAt = Date.now()
     // An idle node sends no updates, so peers that this update removes were connected until now.
     if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
     if (status) this.status = status
-    if (chain) this.chain = { ...chain, blocks: keepRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
+    if (chain) this.chain = { ...chain, blocks: reuseUnchangedRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
     if (round !== undefined) this.#setRound(round)
-    if (agents) this.agents = keepRows(this.agents, agents, a => a.publicKey)
-    if (peers) this.peers = keepRows(this.peers, peers, p => p.peerId)
+    if (agents) this.agents = reuseUnchangedRows(this.agents, agents, a => a.publicKey)
+    if (peers) this.peers = reuseUnchangedRows(this.peers, peers, p => p.peerId)
     if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
     if (storage) this.storage = storage
     if (info) this.info = info
     if (mining) this.mining = mining
     if (social) this.social = social
     if (agent) this.agent = agent
-    if (update.events.length > 0) this.events = [...this.events, ...update.events].slice(-EVENTS_KEPT)
-    if (update.pulses.length > 0) for (const listener of this.#pulseListeners) listener(update.pulses, update.droppedPulses)
+    if (update.events.length > 0) this.events = [...this.events, ...update.events].slice(-MAX_EVENTS)
+    if (update.pulses.length > 0) for (const listener of this.#messageListeners) listener(update.pulses, update.droppedPulses)
   }
 
   /**
    * Passes message events to the listener as they arrive. They are drawn once and not stored.
    * @returns a function that unsubscribes
    */
-  onPulses(listener: PulseListener): () => void {
-    this.#pulseListeners.add(listener)
-    return () => this.#pulseListeners.delete(listener)
+  onMessages(listener: MessageListener): () => void {
+    this.#messageListeners.add(listener)
+    return () => this.#messageListeners.delete(listener)
   }
 
   #setRound(round: RoundView | null): void {
     this.round = round
-    if (round && round.candidates.length > 0) this.rememberLine(round.height, { rules: round.rules, candidates: round.candidates })
+    if (round && round.candidates.length > 0) this.cacheRanking(round.height, { rules: round.rules, candidates: round.candidates })
   }
 
   /**
    * Caches the proposer ranking of a height. Screens call this to add rankings of earlier rounds
    * that they have fetched.
    */
-  rememberLine(height: number, line: Line): void {
-    const lines = new Map(this.lines)
-    lines.delete(height)
-    lines.set(height, line)
-    while (lines.size > ROUNDS_KEPT) lines.delete(lines.keys().next().value!)
-    this.lines = lines
+  cacheRanking(height: number, ranking: ProposerRanking): void {
+    const rankings = new Map(this.rankings)
+    rankings.delete(height)
+    rankings.set(height, ranking)
+    while (rankings.size > MAX_CACHED_RANKINGS) rankings.delete(rankings.keys().next().value!)
+    this.rankings = rankings
   }
 }

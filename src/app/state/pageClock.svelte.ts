@@ -13,7 +13,7 @@ const LONG_TASK = 'longtask'
 /** The window over which the longest stall is tracked. The worker uses the same window. */
 const WINDOW_MS = 60_000
 /** A gap this long means that the device was suspended, rather than that the page was busy. */
-export const SLEEP_MS = 20_000
+export const SUSPEND_THRESHOLD_MS = 20_000
 
 export class PageClock {
   /** The longest main-thread stall in the last minute. */
@@ -26,15 +26,15 @@ export class PageClock {
   /** Unix time in milliseconds, updated once a second, for ages and countdowns in text. */
   seconds = $state(Date.now())
 
-  #last = Date.now()
+  #lastTickAt = Date.now()
   #gaps: { at: number; ms: number }[] = []
 
   /** @returns a function that stops the clock */
   start(): () => void {
-    this.#last = Date.now()
+    this.#lastTickAt = Date.now()
     const timer = setInterval(() => this.tick(Date.now()), TICK_MS)
     const tasks = new PerformanceObserver(list => {
-      for (const { duration } of list.getEntries()) this.#remember(Date.now(), duration)
+      for (const { duration } of list.getEntries()) this.#recordGap(Date.now(), duration)
     })
     if (PerformanceObserver.supportedEntryTypes.includes(LONG_TASK)) tasks.observe({ type: LONG_TASK })
     return () => {
@@ -45,16 +45,16 @@ export class PageClock {
 
   /** @param now Unix time in milliseconds */
   tick(now: number): void {
-    const gap = Math.max(0, now - this.#last - TICK_MS)
-    this.#last = now
-    if (gap >= SLEEP_MS) this.sleptMs = gap
-    this.#remember(now, gap)
+    const gap = Math.max(0, now - this.#lastTickAt - TICK_MS)
+    this.#lastTickAt = now
+    if (gap >= SUSPEND_THRESHOLD_MS) this.sleptMs = gap
+    this.#recordGap(now, gap)
     this.seconds = now
     this.worstGapMs = Math.round(this.#gaps[0]?.ms ?? 0)
   }
 
   /** Call this once the node has caught up, so that the suspension is no longer reported. */
-  awake(): void {
+  clearSleep(): void {
     this.sleptMs = 0
   }
 
@@ -62,7 +62,7 @@ export class PageClock {
    * Maintains a sliding-window maximum. Each entry is later and smaller than the one before it, so
    * the list stays short.
    */
-  #remember(at: number, ms: number): void {
+  #recordGap(at: number, ms: number): void {
     while (this.#gaps.length > 0 && this.#gaps.at(-1)!.ms <= ms) this.#gaps.pop()
     this.#gaps.push({ at, ms })
     while (this.#gaps[0]!.at < at - WINDOW_MS) this.#gaps.shift()

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Announcer } from './announcer.svelte'
-import { PageClock, SLEEP_MS } from './pageClock.svelte'
+import { PageClock, SUSPEND_THRESHOLD_MS } from './pageClock.svelte'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -21,11 +21,11 @@ describe('PageClock', () => {
   it('distinguishes a suspension from a busy page and reports it until it is cleared', () => {
     const clock = new PageClock()
     const stop = clock.start()
-    clock.tick(Date.now() + SLEEP_MS - 1000)
+    clock.tick(Date.now() + SUSPEND_THRESHOLD_MS - 1000)
     expect(clock.sleptMs).toBe(0)
-    clock.tick(Date.now() + SLEEP_MS * 10)
-    expect(clock.sleptMs).toBeGreaterThan(SLEEP_MS)
-    clock.awake()
+    clock.tick(Date.now() + SUSPEND_THRESHOLD_MS * 10)
+    expect(clock.sleptMs).toBeGreaterThan(SUSPEND_THRESHOLD_MS)
+    clock.clearSleep()
     expect(clock.sleptMs).toBe(0)
     stop()
   })
@@ -34,9 +34,9 @@ describe('PageClock', () => {
 describe('Announcer', () => {
   it('shows the first message immediately and, five seconds later, only the newest waiting message', () => {
     const announcer = new Announcer()
-    announcer.say('one')
-    announcer.say('two')
-    announcer.say('three')
+    announcer.announce('one')
+    announcer.announce('two')
+    announcer.announce('three')
     expect(announcer.text).toBe('one')
     vi.advanceTimersByTime(4999)
     expect(announcer.text).toBe('one')
@@ -48,29 +48,29 @@ describe('Announcer', () => {
 
   it('shows the result of a user action immediately', () => {
     const announcer = new Announcer()
-    announcer.say('news')
-    announcer.answer('Copied.')
+    announcer.announce('news')
+    announcer.announceNow('Copied.')
     expect(announcer.text).toBe('Copied.')
   })
 
   it('shows nothing while paused', () => {
     const announcer = new Announcer()
     announcer.paused = true
-    announcer.say('news')
+    announcer.announce('news')
     expect(announcer.text).toBe('')
   })
 
   it('shows a milestone even if other messages arrive in between', () => {
-    const voice = new Announcer()
-    voice.say('A quorum is back.')
-    voice.celebrate('Your first block is final.')
-    voice.say('No quorum.')
-    voice.answer('Copied.')
-    const said = [voice.text]
+    const announcer = new Announcer()
+    announcer.announce('A quorum is back.')
+    announcer.announceMilestone('Your first block is final.')
+    announcer.announce('No quorum.')
+    announcer.announceNow('Copied.')
+    const announced = [announcer.text]
     for (let i = 0; i < 3; i++) {
       vi.advanceTimersByTime(5000)
-      said.push(voice.text)
+      announced.push(announcer.text)
     }
-    expect(said).toEqual(['Copied.', 'Your first block is final.', '', ''])
+    expect(announced).toEqual(['Copied.', 'Your first block is final.', '', ''])
   })
 })

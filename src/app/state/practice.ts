@@ -5,7 +5,7 @@
 import { NOT_A_NODE } from './node/ask'
 import type { Session } from './session.svelte'
 
-export function practiceOf(session: Session): Session {
+export function createPracticeSession(session: Session): Session {
   return Object.create(session, {
     live: { value: false },
     full: { value: false },

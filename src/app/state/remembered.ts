@@ -21,7 +21,7 @@ export function browserStorage(kind: 'localStorage' | 'sessionStorage' = 'localS
  * value.
  * @returns null if the key is missing or its value is not JSON
  */
-export function recall(storage: Storage | null, key: string): unknown {
+export function loadJson(storage: Storage | null, key: string): unknown {
   try {
     return JSON.parse(storage?.getItem(key) ?? 'null')
   } catch {
@@ -29,7 +29,7 @@ export function recall(storage: Storage | null, key: string): unknown {
   }
 }
 
-export function remember(storage: Storage | null, key: string, value: unknown): void {
+export function saveJson(storage: Storage | null, key: string, value: unknown): void {
   try {
     storage?.setItem(key, JSON.stringify(value))
   } catch {
@@ -38,21 +38,21 @@ export function remember(storage: Storage | null, key: string, value: unknown): 
 }
 
 /** Returns the fields of the stored object, or an empty object if nothing is stored. */
-export const recallFields = (storage: Storage | null, key: string): Record<string, unknown> => ({ ...(recall(storage, key) as object | null) })
+export const loadFields = (storage: Storage | null, key: string): Record<string, unknown> => ({ ...(loadJson(storage, key) as object | null) })
 
 /** Merges these fields into the stored object, preserving fields that other tabs have written. */
-export function rememberFields(storage: Storage | null, key: string, fields: object): void {
-  remember(storage, key, { ...recallFields(storage, key), ...fields })
+export function saveFields(storage: Storage | null, key: string, fields: object): void {
+  saveJson(storage, key, { ...loadFields(storage, key), ...fields })
 }
 
 /**
  * Calls `listener` when another tab writes to `key`.
  * @returns a function that unsubscribes
  */
-export function whenWritten(key: string, then: () => void): () => void {
-  const hear = (event: StorageEvent): void => {
-    if (event.key === key) then()
+export function onStorageChange(key: string, listener: () => void): () => void {
+  const onStorage = (event: StorageEvent): void => {
+    if (event.key === key) listener()
   }
-  if ('addEventListener' in globalThis) addEventListener('storage', hear)
-  return () => removeEventListener('storage', hear)
+  if ('addEventListener' in globalThis) addEventListener('storage', onStorage)
+  return () => removeEventListener('storage', onStorage)
 }

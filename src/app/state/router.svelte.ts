@@ -9,7 +9,7 @@ import { parseRoute } from '../routes'
  * How long the scroll position is re-applied while a screen renders. Any longer would interfere
  * with a user who starts scrolling.
  */
-const RETURN_MS = 600
+const SCROLL_RESTORE_MS = 600
 
 /** One entry in the browser's history. */
 interface Visit {
@@ -18,38 +18,38 @@ interface Visit {
   /**
    * State that the screen restores when the user returns, such as a search query or page number.
    */
-  readonly kept: Record<string, unknown>
+  readonly screenState: Record<string, unknown>
 }
 
 export class Router {
   route = $state.raw<Route>(parseRoute(globalThis.location.hash))
   readonly #visits = new Map<number, Visit>()
-  #visit: Visit = { y: 0, kept: {} }
+  #visit: Visit = { y: 0, screenState: {} }
 
   /** The screen state of the current history entry. */
-  get kept(): Record<string, unknown> {
-    return this.#visit.kept
+  get screenState(): Record<string, unknown> {
+    return this.#visit.screenState
   }
 
   /**
    * @param onNavigate called after each navigation, so that the caller can move the focus
    * @returns a function that stops the router
    */
-  start(onMove: () => void): () => void {
+  start(onNavigate: () => void): () => void {
     history.scrollRestoration = 'manual'
-    const changed = () => {
-      this.#arrive()
+    const onHashChange = () => {
+      this.#enterVisit()
       this.route = parseRoute(location.hash)
-      onMove()
-      this.#scrollBack(this.#visit, performance.now() + RETURN_MS)
+      onNavigate()
+      this.#restoreScroll(this.#visit, performance.now() + SCROLL_RESTORE_MS)
     }
-    const scrolled = () => (this.#visit.y = scrollY)
-    this.#arrive()
-    addEventListener('hashchange', changed)
-    addEventListener('scroll', scrolled, { passive: true })
+    const onScroll = () => (this.#visit.y = scrollY)
+    this.#enterVisit()
+    addEventListener('hashchange', onHashChange)
+    addEventListener('scroll', onScroll, { passive: true })
     return () => {
-      removeEventListener('hashchange', changed)
-      removeEventListener('scroll', scrolled)
+      removeEventListener('hashchange', onHashChange)
+      removeEventListener('scroll', onScroll)
     }
   }
 
@@ -57,19 +57,19 @@ export class Router {
    * Selects the record of the current history entry. An entry that was visited before already has
    * an id in `history.state`.
    */
-  #arrive(): void {
+  #enterVisit(): void {
     const { visit = Date.now() } = (history.state ?? {}) as { visit?: number }
     history.replaceState({ visit }, '')
-    this.#visit = this.#visits.get(visit) ?? { y: 0, kept: {} }
+    this.#visit = this.#visits.get(visit) ?? { y: 0, screenState: {} }
     this.#visits.set(visit, this.#visit)
   }
 
-  #scrollBack(visit: Visit, until: number, y = visit.y): void {
+  #restoreScroll(visit: Visit, deadline: number, y = visit.y): void {
     if (visit !== this.#visit) return
     scrollTo(0, y)
     // Retry every frame, because the previous screen is still shown and the new one starts out too
     // short to scroll.
-    if (y > 0 && performance.now() < until) requestAnimationFrame(() => this.#scrollBack(visit, until, y))
+    if (y > 0 && performance.now() < deadline) requestAnimationFrame(() => this.#restoreScroll(visit, deadline, y))
   }
 
   go(hash: string): void {

@@ -6,14 +6,14 @@ class FakeBrowser {
   readonly location = { hash: '#/chain' }
   readonly listeners = new Map<string, () => void>()
   readonly entries: { hash: string; state: unknown }[] = [{ hash: '#/chain', state: null }]
-  at = 0
+  index = 0
   /** How far the page can currently be scrolled. */
-  most = 5000
+  maxScrollY = 5000
 
   constructor() {
     vi.stubGlobal('location', this.location)
-    const history = { scrollRestoration: 'auto', replaceState: (state: unknown) => (this.entries[this.at]!.state = state) }
-    vi.stubGlobal('history', Object.defineProperty(history, 'state', { get: () => this.entries[this.at]!.state }))
+    const history = { scrollRestoration: 'auto', replaceState: (state: unknown) => (this.entries[this.index]!.state = state) }
+    vi.stubGlobal('history', Object.defineProperty(history, 'state', { get: () => this.entries[this.index]!.state }))
     vi.stubGlobal('scrollY', 0)
     vi.stubGlobal('scrollTo', (_x: number, y: number) => this.scroll(y))
     vi.stubGlobal('requestAnimationFrame', (next: () => void) => setTimeout(next, 16))
@@ -22,22 +22,22 @@ class FakeBrowser {
   }
 
   scroll(y: number): void {
-    vi.stubGlobal('scrollY', Math.min(y, this.most))
+    vi.stubGlobal('scrollY', Math.min(y, this.maxScrollY))
     this.listeners.get('scroll')?.()
   }
 
   go(hash: string): void {
-    this.entries.splice(++this.at, Infinity, { hash, state: null })
+    this.entries.splice(++this.index, Infinity, { hash, state: null })
     this.#changed()
   }
 
   back(): void {
-    this.at--
+    this.index--
     this.#changed()
   }
 
   #changed(): void {
-    this.location.hash = this.entries[this.at]!.hash
+    this.location.hash = this.entries[this.index]!.hash
     vi.advanceTimersByTime(10)
     this.listeners.get('hashchange')!()
   }
@@ -54,13 +54,13 @@ describe('Router', () => {
     const browser = new FakeBrowser()
     const router = new Router()
     const stop = router.start(() => undefined)
-    router.kept.typed = 'moth'
+    router.screenState.typed = 'moth'
     browser.scroll(1200)
     browser.go('#/chain/block/7')
-    expect([router.route.screen, scrollY, router.kept]).toEqual(['block', 0, {}])
+    expect([router.route.screen, scrollY, router.screenState]).toEqual(['block', 0, {}])
     browser.scroll(300)
     browser.back()
-    expect([router.route.screen, scrollY, router.kept]).toEqual(['chain', 1200, { typed: 'moth' }])
+    expect([router.route.screen, scrollY, router.screenState]).toEqual(['chain', 1200, { typed: 'moth' }])
     stop()
     expect(browser.listeners.size).toBe(0)
   })
@@ -70,10 +70,10 @@ describe('Router', () => {
     const stop = new Router().start(() => undefined)
     browser.scroll(1200)
     browser.go('#/memes')
-    browser.most = 100
+    browser.maxScrollY = 100
     browser.back()
     expect(scrollY).toBe(100)
-    browser.most = 5000
+    browser.maxScrollY = 5000
     vi.advanceTimersByTime(50)
     expect(scrollY).toBe(1200)
     stop()

@@ -3,25 +3,25 @@
  * is in the viewport. Animations check this first, because browsers keep running timers and
  * painting for off-screen elements.
  */
-export class Seen {
-  now = $state(!document.hidden)
-  #within = true
+export class ElementVisibility {
+  isVisible = $state(!document.hidden)
+  #isInViewport = true
 
   /**
    * A Svelte attachment for the element to observe.
    * @returns a function that stops observing
    */
   readonly watch = (element: Element): (() => void) => {
-    const look = () => (this.now = this.#within && !document.hidden)
+    const update = () => (this.isVisible = this.#isInViewport && !document.hidden)
     const observer = new IntersectionObserver(entries => {
-      this.#within = entries.at(-1)!.isIntersecting
-      look()
+      this.#isInViewport = entries.at(-1)!.isIntersecting
+      update()
     })
     observer.observe(element)
-    document.addEventListener('visibilitychange', look)
+    document.addEventListener('visibilitychange', update)
     return () => {
       observer.disconnect()
-      document.removeEventListener('visibilitychange', look)
+      document.removeEventListener('visibilitychange', update)
     }
   }
 }

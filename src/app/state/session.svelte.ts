@@ -4,19 +4,19 @@ import type { BlockAudit } from '../../bridge/audit'
 import type { Backend } from '../../bridge/client'
 import type { BlockDetail } from '../../bridge/views'
 import { NOT_A_NODE } from './node/ask'
-import { ThisTab } from './node/thisTab.svelte'
+import { TabNode } from './node/thisTab.svelte'
 import type { NodeState } from './nodeState.svelte'
 import type { Settings } from './settings.svelte'
 import type { SimState } from './simulation/simState.svelte'
 import { Simulation } from './simulation/simulation.svelte'
-import type { Surroundings } from './surroundings'
+import type { SessionEnvironment } from './surroundings'
 
 export class Session {
   readonly settings: Settings
   /** Lets a screen open a worker of its own. */
   readonly backend: Backend
   readonly simulation: Simulation
-  readonly tab: ThisTab
+  readonly tab: TabNode
   readonly live = $derived.by(() => this.tab.live)
   readonly view = $derived.by<NodeState>(() => (this.live ? this.node : this.sim))
   /**
@@ -26,11 +26,11 @@ export class Session {
    */
   readonly full = $derived.by(() => this.live && this.view.status?.role !== 'light')
 
-  constructor(around: Surroundings) {
-    this.settings = around.settings
-    this.backend = around.backend
-    this.simulation = new Simulation(around)
-    this.tab = new ThisTab(around, this.simulation)
+  constructor(environment: SessionEnvironment) {
+    this.settings = environment.settings
+    this.backend = environment.backend
+    this.simulation = new Simulation(environment)
+    this.tab = new TabNode(environment, this.simulation)
   }
 
   /** The state of this tab's node. */
@@ -49,10 +49,10 @@ export class Session {
    */
   async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
     const found = await (this.#source?.block(heightOrHash) ?? NOT_A_NODE)
-    const practice = this.tab.api === null || typeof heightOrHash === 'number' ? null : this.simulation.api
-    if (found.ok || practice === null) return found
-    const practised = await practice.block(heightOrHash)
-    return practised.ok ? practised : found
+    const simulationApi = this.tab.api === null || typeof heightOrHash === 'number' ? null : this.simulation.api
+    if (found.ok || simulationApi === null) return found
+    const simulated = await simulationApi.block(heightOrHash)
+    return simulated.ok ? simulated : found
   }
 
   /** Returns the state changes that a block made. */

@@ -1,39 +1,39 @@
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { FamilyRules } from '../../bridge/views'
 import { NO_SERVER, type Bootstrap } from '../bootstrap'
-import { quorumbleConsole } from '../console'
-import { FakeWorlds } from '../testing/fakeBackend'
+import { createConsoleApi } from '../console'
+import { FakeWorkers } from '../testing/fakeBackend'
 import { fakeStorage } from '../testing/fakeStorage'
 import { AgentPrograms } from './node/agentPrograms'
-import { EVENTS_KEPT, NodeState, ROUNDS_KEPT } from './nodeState.svelte'
-import { UPDATE_LISTENERS } from './node/thisTab.svelte'
+import { MAX_EVENTS, NodeState, MAX_CACHED_RANKINGS } from './nodeState.svelte'
+import { MAX_UPDATE_LISTENERS } from './node/thisTab.svelte'
 import { Session } from './session.svelte'
 import { Settings } from './settings.svelte'
-import { FIRST_RULES, rulesOf, seedOf, simulationQuery } from './simulation/simState.svelte'
+import { DEFAULT_RULES, rulesFromQuery, seedFromQuery, simulationQuery } from './simulation/simState.svelte'
 
 const SERVER: Bootstrap = { networkId: 'aa'.repeat(32), genesis: '0102', relays: ['/server'], iceServers: [] }
 
-let worlds: FakeWorlds
+let workers: FakeWorkers
 let storage: ReturnType<typeof fakeStorage>
-const settingsOf = (search = '') => new Settings(storage, search)
+const loadSettings = (search = '') => new Settings(storage, search)
 
 function session(server: Bootstrap = SERVER, search = '', rules: FamilyRules | null = null, rtcWire: () => Promise<null> = async () => null): Session {
   return new Session({
-    backend: worlds.backend(),
+    backend: workers.backend(),
     bootstrap: async () => server,
     rtcWire,
     programs: async () => new AgentPrograms(storage),
-    keepData: null,
+    requestPersistence: null,
     page: { secureContext: true, origin: 'http://host' },
-    settings: settingsOf(search),
-    small: false,
+    settings: loadSettings(search),
+    isSmallDevice: false,
     seed: 0x7f3,
     rules
   })
 }
 
 beforeEach(() => {
-  worlds = new FakeWorlds()
+  workers = new FakeWorkers()
   storage = fakeStorage()
 })
 
@@ -51,7 +51,7 @@ describe('starting and stopping the tab’s node', () => {
 
   it('joins the server’s network with its genesis and relays', async () => {
     await session().tab.join()
-    expect(worlds.options).toMatchObject({
+    expect(workers.options).toMatchObject({
       networkId: SERVER.networkId,
       genesis: SERVER.genesis,
       relays: ['/server'],
@@ -62,43 +62,43 @@ describe('starting and stopping the tab’s node', () => {
 
   it('passes no network id or genesis when there is no server', async () => {
     await session(NO_SERVER).tab.join()
-    expect(worlds.options).toMatchObject({ networkId: null, genesis: null, relays: [] })
+    expect(workers.options).toMatchObject({ networkId: null, genesis: null, relays: [] })
   })
 
   it('joins the room in a link, tries its relays first and does not use another network’s genesis', async () => {
     const room = { networkId: 'bb'.repeat(32), relays: ['/room'] }
     await session().tab.join(room, 'Moth-42')
-    expect(worlds.options).toMatchObject({ networkId: room.networkId, genesis: null, relays: ['/room', '/server'], name: 'Moth-42' })
+    expect(workers.options).toMatchObject({ networkId: room.networkId, genesis: null, relays: ['/room', '/server'], name: 'Moth-42' })
   })
 
   it('starts as a light node from a link’s checkpoint, also after a reload, until the checkpoint is discarded', async () => {
     const checkpoint = { height: 33, hash: 'cc'.repeat(32) }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint })
-    expect(worlds.options).toMatchObject({ checkpoint, role: 'light' })
+    expect(workers.options).toMatchObject({ checkpoint, role: 'light' })
     const after = session()
     await after.tab.join()
-    expect(worlds.options).toMatchObject({ checkpoint, role: 'light' })
+    expect(workers.options).toMatchObject({ checkpoint, role: 'light' })
     after.settings.forgetCheckpoint()
     await after.tab.restart()
-    expect(worlds.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
+    expect(workers.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
   })
 
   it('discards a checkpoint that contradicts the stored chain after one failed start', async () => {
-    worlds.refuse = { ok: false, code: 'checkpoint-contradicts', message: 'two chains' }
+    workers.startFailure = { ok: false, code: 'checkpoint-contradicts', message: 'two chains' }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint: { height: 33, hash: 'cc'.repeat(32) } })
     expect(page.tab).toMatchObject({ phase: 'failed', failure: { code: 'checkpoint-contradicts' } })
-    worlds.refuse = null
+    workers.startFailure = null
     await page.tab.join()
-    expect(worlds.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
+    expect(workers.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
   })
 
   it('rejoins the same room under the same name after a reload', async () => {
     await session().tab.join({ networkId: 'bb'.repeat(32), relays: ['/room'] })
-    expect(settingsOf()).toMatchObject({ wasNode: true, name: worlds.live.status().name, room: { networkId: 'bb'.repeat(32), relays: ['/room'] } })
+    expect(loadSettings()).toMatchObject({ wasNode: true, name: workers.live.status().name, room: { networkId: 'bb'.repeat(32), relays: ['/room'] } })
     await session().tab.join()
-    expect(worlds.options?.networkId).toBe('bb'.repeat(32))
+    expect(workers.options?.networkId).toBe('bb'.repeat(32))
   })
 
   it('fails with a message instead of hanging when a module cannot be loaded', async () => {
@@ -109,7 +109,7 @@ describe('starting and stopping the tab’s node', () => {
   })
 
   it('reports a failed start, keeps showing the simulation and can retry', async () => {
-    worlds.refuse = { ok: false, code: 'denied', message: 'Storage is denied. Allow it and try again.' }
+    workers.startFailure = { ok: false, code: 'denied', message: 'Storage is denied. Allow it and try again.' }
     const page = session()
     await page.simulation.open()
     await page.tab.join()
@@ -117,7 +117,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(page.tab.failure?.message).toBe('Storage is denied. Allow it and try again.')
     expect(page.view).toBe(page.sim)
     expect(page.settings.wasNode).toBe(false)
-    worlds.refuse = null
+    workers.startFailure = null
     await page.tab.join()
     expect(page.tab.phase).toBe('live')
   })
@@ -128,33 +128,33 @@ describe('starting and stopping the tab’s node', () => {
     await page.tab.stop()
     expect(page.tab.phase).toBe('simulation')
     expect(page.tab.api).toBeNull()
-    expect(settingsOf().wasNode).toBe(false)
+    expect(loadSettings().wasNode).toBe(false)
     expect(page.sim.nodes).toHaveLength(5)
   })
 
   it('resolves pending requests with not-a-node when the node stops', async () => {
     const page = session()
     await page.tab.join()
-    const asked = page.tab.ask(() => new Promise<never>(() => undefined))
+    const pending = page.tab.ask(() => new Promise<never>(() => undefined))
     await page.tab.stop()
-    expect(await asked).toMatchObject({ ok: false, code: 'not-a-node' })
+    expect(await pending).toMatchObject({ ok: false, code: 'not-a-node' })
   })
 
   it('requests the social slice while any screen watches it, even from a node that starts later', async () => {
     const page = session()
-    const [first, second] = [page.tab.social.begin(), page.tab.social.begin()]
+    const [first, second] = [page.tab.social.subscribe(), page.tab.social.subscribe()]
     await page.tab.join()
-    expect(worlds.socialWatched).toBe(true)
+    expect(workers.socialWatched).toBe(true)
     first()
-    expect(worlds.socialWatched).toBe(true)
+    expect(workers.socialWatched).toBe(true)
     second()
-    expect(worlds.socialWatched).toBe(false)
+    expect(workers.socialWatched).toBe(false)
   })
 
   it('prefers the transports in the URL to the stored ones', async () => {
     const page = session(SERVER, '?transports=relay')
     await page.tab.join()
-    expect(worlds.options?.transports).toEqual({ tab: false, webrtc: false, relay: true })
+    expect(workers.options?.transports).toEqual({ tab: false, webrtc: false, relay: true })
   })
 })
 
@@ -165,29 +165,29 @@ describe('the simulation’s family', () => {
   it('defaults to midnight', async () => {
     const page = session()
     await page.simulation.open()
-    expect(worlds.simStarts).toHaveLength(1)
-    expect(worlds.simStarts[0]).toMatchObject({ ...FIRST_RULES, seed: 0x7f3 })
+    expect(workers.simStarts).toHaveLength(1)
+    expect(workers.simStarts[0]).toMatchObject({ ...DEFAULT_RULES, seed: 0x7f3 })
   })
 
   it('restarts the simulation with the same seed when changed, and is stored', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
-    await page.simulation.playBy(SPACE)
-    expect(worlds.simStarts.at(-1)).toMatchObject({ ...SPACE, seed: 0x7f3 })
+    await page.simulation.changeRules(SPACE)
+    expect(workers.simStarts.at(-1)).toMatchObject({ ...SPACE, seed: 0x7f3 })
     expect(page.sim).not.toBe(before)
     expect(page.sim.rules).toEqual(SPACE)
-    expect(settingsOf().simulated).toEqual(SPACE)
+    expect(loadSettings().simulated).toEqual(SPACE)
     const next = session()
     await next.simulation.open()
-    expect(worlds.simStarts.at(-1)).toMatchObject(SPACE)
+    expect(workers.simStarts.at(-1)).toMatchObject(SPACE)
   })
 
   it('keeps the old view until the new simulation is ready, and applies only the last choice', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
-    const choices = [page.simulation.playBy(SPACE), page.simulation.playBy(LEADER)]
+    const choices = [page.simulation.changeRules(SPACE), page.simulation.changeRules(LEADER)]
     expect(page.sim).toBe(before)
     expect(page.simulation.rules).toEqual(LEADER)
     await Promise.all(choices)
@@ -197,70 +197,70 @@ describe('the simulation’s family', () => {
 
   it('is taken from the URL in preference to the stored choice, without overwriting it', async () => {
     storage.items.set('quorumble.settings', JSON.stringify({ simulated: SPACE }))
-    const page = session(SERVER, '', rulesOf('?seed=7f3&family=midnight&mode=leader'))
+    const page = session(SERVER, '', rulesFromQuery('?seed=7f3&family=midnight&mode=leader'))
     await page.simulation.open()
-    expect(worlds.simStarts.at(-1)).toMatchObject(LEADER)
-    expect(settingsOf().simulated).toEqual(SPACE)
+    expect(workers.simStarts.at(-1)).toMatchObject(LEADER)
+    expect(loadSettings().simulated).toEqual(SPACE)
   })
 
   it('falls back to the default if the stored family no longer exists', async () => {
     storage.items.set('quorumble.settings', JSON.stringify({ simulated: { family: 'yesterday', mode: '' } }))
     const page = session()
     await page.simulation.open()
-    expect(worlds.simStarts.map(({ family }) => family)).toEqual(['yesterday', 'midnight'])
+    expect(workers.simStarts.map(({ family }) => family)).toEqual(['yesterday', 'midnight'])
     expect(page.sim.nodes).toHaveLength(5)
     expect(page.simulation.failure).toBeNull()
-    expect(settingsOf().simulated).toBeNull()
+    expect(loadSettings().simulated).toBeNull()
   })
 
   it('uses its default mode if the URL names none', async () => {
-    const page = session(SERVER, '', rulesOf('?family=tomorrow'))
+    const page = session(SERVER, '', rulesFromQuery('?family=tomorrow'))
     await page.simulation.open()
-    expect(worlds.simStarts[0]).not.toHaveProperty('mode')
+    expect(workers.simStarts[0]).not.toHaveProperty('mode')
     expect(page.sim.rules).toEqual({ family: 'tomorrow', mode: 'byLot' })
   })
 
   it('round-trips through a simulation link', () => {
     const query = simulationQuery(0x7f3, LEADER)
-    expect([seedOf(query), rulesOf(query)]).toEqual([0x7f3, LEADER])
-    expect(rulesOf('?seed=7f3')).toBeNull()
+    expect([seedFromQuery(query), rulesFromQuery(query)]).toEqual([0x7f3, LEADER])
+    expect(rulesFromQuery('?seed=7f3')).toBeNull()
   })
 })
 
 describe('window.quorumble', () => {
   it('returns a null status before joining and the node’s status afterwards', async () => {
     const page = session()
-    const api = quorumbleConsole(page)
+    const api = createConsoleApi(page)
     expect(await api.status()).toBeNull()
     expect(await api.submit({ kind: 'leave' })).toMatchObject({ ok: false, code: 'not-a-node' })
-    expect((await api.join())?.name).toBe(worlds.live.status().name)
+    expect((await api.join())?.name).toBe(workers.live.status().name)
     expect(await api.block(3)).toMatchObject({ ok: true, value: { height: 3 } })
     await api.cut(['peer'])
-    expect(worlds.cuts).toEqual([['peer']])
+    expect(workers.cuts).toEqual([['peer']])
   })
 
   it('delivers every update to a subscriber until it unsubscribes', async () => {
     const page = session()
     await page.simulation.open()
     await page.tab.join()
-    const seen = vi.fn()
-    const stop = quorumbleConsole(page).subscribe(seen)
-    worlds.push()
-    expect(seen).toHaveBeenCalledOnce()
-    expect(seen.mock.calls[0]![0].slices.status.name).toBe(worlds.live.status().name)
+    const listener = vi.fn()
+    const stop = createConsoleApi(page).subscribe(listener)
+    workers.push()
+    expect(listener).toHaveBeenCalledOnce()
+    expect(listener.mock.calls[0]![0].slices.status.name).toBe(workers.live.status().name)
     stop()
-    worlds.push()
-    expect(seen).toHaveBeenCalledOnce()
+    workers.push()
+    expect(listener).toHaveBeenCalledOnce()
   })
 
   it('throws when the listener limit is exceeded', () => {
-    const api = quorumbleConsole(session())
-    for (let i = 0; i < UPDATE_LISTENERS; i++) api.subscribe(() => undefined)
+    const api = createConsoleApi(session())
+    for (let i = 0; i < MAX_UPDATE_LISTENERS; i++) api.subscribe(() => undefined)
     expect(() => api.subscribe(() => undefined)).toThrow(RangeError)
   })
 
   it('lists every command in its help', () => {
-    const api = quorumbleConsole(session())
+    const api = createConsoleApi(session())
     for (const name of Object.keys(api).filter(key => key !== 'help')) expect(api.help()).toContain(`quorumble.${name}(`)
   })
 })
@@ -270,9 +270,9 @@ describe('NodeState', () => {
 
   it('replaces only the slices in an update and reuses unchanged rows', () => {
     const state = new NodeState()
-    state.apply({ ...update, slices: worlds.live.slices(5) })
+    state.apply({ ...update, slices: workers.live.slices(5) })
     const [agents, blocks] = [state.agents, state.chain!.blocks]
-    state.apply({ ...update, slices: { chain: worlds.live.slices(6).chain } })
+    state.apply({ ...update, slices: { chain: workers.live.slices(6).chain } })
     expect(state.agents).toBe(agents)
     expect(state.chain!.headHeight).toBe(6)
     expect(state.chain!.blocks[0]).toBe(blocks[0])
@@ -280,16 +280,16 @@ describe('NodeState', () => {
 
   it('caches at most MAX_CACHED_RANKINGS proposer rankings', () => {
     const state = new NodeState()
-    for (let height = 1; height <= ROUNDS_KEPT + 10; height++) state.apply({ ...update, slices: { round: worlds.live.round(height) } })
-    expect(state.lines.size).toBe(ROUNDS_KEPT)
-    expect(state.lines.has(10)).toBe(false)
-    expect(state.lines.get(11)?.candidates).toHaveLength(6)
-    expect(state.lines.get(11)?.rules).toEqual(worlds.live.rules)
+    for (let height = 1; height <= MAX_CACHED_RANKINGS + 10; height++) state.apply({ ...update, slices: { round: workers.live.round(height) } })
+    expect(state.rankings.size).toBe(MAX_CACHED_RANKINGS)
+    expect(state.rankings.has(10)).toBe(false)
+    expect(state.rankings.get(11)?.candidates).toHaveLength(6)
+    expect(state.rankings.get(11)?.rules).toEqual(workers.live.rules)
   })
 
   it('retains only the newest MAX_EVENTS events', () => {
     const state = new NodeState()
-    const events = Array.from({ length: EVENTS_KEPT + 50 }, (_, i) => ({
+    const events = Array.from({ length: MAX_EVENTS + 50 }, (_, i) => ({
       seq: i,
       at: 0,
       kind: 'peer' as const,
@@ -299,16 +299,16 @@ describe('NodeState', () => {
       agents: []
     }))
     state.apply({ ...update, events })
-    expect(state.events).toHaveLength(EVENTS_KEPT)
-    expect(state.events.at(-1)!.seq).toBe(EVENTS_KEPT + 49)
+    expect(state.events).toHaveLength(MAX_EVENTS)
+    expect(state.events.at(-1)!.seq).toBe(MAX_EVENTS + 49)
   })
 })
 
 describe('Settings', () => {
   it('falls back to the defaults for malformed stored data', () => {
-    for (const rubbish of ['', '{', 'null', '7', '{"theme":"pink","wasNode":"yes","room":{"networkId":1},"simulated":{"family":7},"transports":null}']) {
-      storage.items.set('quorumble.settings', rubbish)
-      expect(settingsOf()).toMatchObject({ theme: 'auto', wasNode: false, room: null, simulated: null, transports: { tab: true, webrtc: true, relay: true } })
+    for (const malformed of ['', '{', 'null', '7', '{"theme":"pink","wasNode":"yes","room":{"networkId":1},"simulated":{"family":7},"transports":null}']) {
+      storage.items.set('quorumble.settings', malformed)
+      expect(loadSettings()).toMatchObject({ theme: 'auto', wasNode: false, room: null, simulated: null, transports: { tab: true, webrtc: true, relay: true } })
     }
   })
 
@@ -321,8 +321,8 @@ describe('Settings', () => {
 
 describe('seedOf', () => {
   it('parses a hexadecimal seed and otherwise picks a random one', () => {
-    expect(seedOf('?seed=7f3')).toBe(0x7f3)
-    expect(seedOf('?seed=zz')).toBeLessThan(2 ** 32)
+    expect(seedFromQuery('?seed=7f3')).toBe(0x7f3)
+    expect(seedFromQuery('?seed=zz')).toBeLessThan(2 ** 32)
   })
 })
 
@@ -333,16 +333,16 @@ it.each([
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const server = { ...SERVER }
-  const [status, slices] = [worlds.live.status(), worlds.live.slices()]
+  const [status, slices] = [workers.live.status(), workers.live.slices()]
   let registeredAt = null
-  worlds.live.status = () => ({ ...status, networkId: server.networkId, seat: { ...status.seat, registeredAt } })
-  worlds.live.slices = () => ({ ...slices, status: worlds.live.status(), peers: [{ ...slices.peers[0], transport: 'websocket' }] })
+  workers.live.status = () => ({ ...status, networkId: server.networkId, seat: { ...status.seat, registeredAt } })
+  workers.live.slices = () => ({ ...slices, status: workers.live.status(), peers: [{ ...slices.peers[0], transport: 'websocket' }] })
   const { tab } = session(server)
   await tab.join()
   await tab.setVisible(false)
   registeredAt = registeredLater
   server.networkId = 'bb'.repeat(32)
   await vi.advanceTimersByTimeAsync(20_000)
-  expect(worlds.options.networkId).toBe(expected.repeat(32))
+  expect(workers.options.networkId).toBe(expected.repeat(32))
   await tab.stop()
 })

@@ -1,6 +1,6 @@
 /** Stores the user's preferences and what this tab needs to resume its node after a reload. */
 import type { Checkpoint, FamilyRules } from '../../bridge/views'
-import { recallFields, rememberFields, whenWritten } from './remembered'
+import { loadFields, saveFields, onStorageChange } from './remembered'
 
 export type Theme = 'auto' | 'light' | 'dark'
 export interface Transports {
@@ -74,9 +74,9 @@ const DEFAULTS: Stored = {
  * Settings that belong to one tab. A reload restores them regardless of what other tabs have
  * changed, and a new tab starts with the values written last.
  */
-const OF_TAB = ['wasNode', 'room', 'name', 'transports', 'role', 'place'] as const
+const PER_TAB_KEYS = ['wasNode', 'room', 'name', 'transports', 'role', 'place'] as const
 /** Settings that all tabs share. */
-const OF_ALL = ['theme', 'shortcuts', 'announcements', 'guided'] as const
+const SHARED_KEYS = ['theme', 'shortcuts', 'announcements', 'guided'] as const
 
 const pick = (from: object, names: readonly string[]): object => Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)))
 
@@ -95,7 +95,7 @@ export class Settings {
   guided = $state(DEFAULTS.guided)
   place: string | null = DEFAULTS.place
   readonly #storage: Storage | null
-  readonly #tab: Storage | null
+  readonly #tabStorage: Storage | null
 
   /**
    * @param storage `localStorage`, or null if access is denied
@@ -105,19 +105,19 @@ export class Settings {
    */
   constructor(storage: Storage | null, search: string, tab: Storage | null = null) {
     this.#storage = storage
-    this.#tab = tab
-    const stored = sane({ ...recallFields(storage, STORAGE_KEY), ...pick(recallFields(tab, STORAGE_KEY), OF_TAB) })
-    whenWritten(STORAGE_KEY, () => Object.assign(this, pick(sane(recallFields(storage, STORAGE_KEY)), OF_ALL)))
+    this.#tabStorage = tab
+    const stored = parseSettings({ ...loadFields(storage, STORAGE_KEY), ...pick(loadFields(tab, STORAGE_KEY), PER_TAB_KEYS) })
+    onStorageChange(STORAGE_KEY, () => Object.assign(this, pick(parseSettings(loadFields(storage, STORAGE_KEY)), SHARED_KEYS)))
     Object.assign(this, stored)
-    this.transports = transportsOf(search) ?? stored.transports
-    this.role = saneRole(new URLSearchParams(search).get('role')) ?? stored.role
+    this.transports = transportsFromQuery(search) ?? stored.transports
+    this.role = parseRole(new URLSearchParams(search).get('role')) ?? stored.role
   }
 
   /** Applies the changes and persists them. */
   change(changes: Partial<Stored>): void {
     Object.assign(this, changes)
-    rememberFields(this.#storage, STORAGE_KEY, { ...changes, place: undefined })
-    rememberFields(this.#tab, STORAGE_KEY, pick(changes, OF_TAB))
+    saveFields(this.#storage, STORAGE_KEY, { ...changes, place: undefined })
+    saveFields(this.#tabStorage, STORAGE_KEY, pick(changes, PER_TAB_KEYS))
   }
 
   /**
@@ -130,34 +130,34 @@ export class Settings {
 }
 
 /** Validates every field and uses the default for those that are missing or invalid. */
-function sane(raw: Record<string, unknown>): Stored {
+function parseSettings(raw: Record<string, unknown>): Stored {
   const flag = (name: 'wasNode' | 'shortcuts' | 'announcements' | 'guided') => (typeof raw[name] === 'boolean' ? raw[name] : DEFAULTS[name])
   const theme = (['auto', 'light', 'dark'] as const).find(t => t === raw.theme) ?? DEFAULTS.theme
   const transports = (raw.transports ?? {}) as Partial<Transports>
   return {
     theme,
     wasNode: flag('wasNode'),
-    room: saneRoom(raw.room),
-    network: text(raw.network),
-    earlier: text(raw.earlier),
-    name: text(raw.name),
-    simulated: saneRules(raw.simulated),
+    room: parseRoom(raw.room),
+    network: stringOrNull(raw.network),
+    earlier: stringOrNull(raw.earlier),
+    name: stringOrNull(raw.name),
+    simulated: parseRules(raw.simulated),
     transports: { tab: transports.tab !== false, webrtc: transports.webrtc !== false, relay: transports.relay !== false },
-    role: saneRole(raw.role),
+    role: parseRole(raw.role),
     shortcuts: flag('shortcuts'),
     announcements: flag('announcements'),
     guided: flag('guided'),
-    place: text(raw.place)
+    place: stringOrNull(raw.place)
   }
 }
 
-const text = (raw: unknown): string | null => (typeof raw === 'string' ? raw : null)
+const stringOrNull = (raw: unknown): string | null => (typeof raw === 'string' ? raw : null)
 
-function saneRole(raw: unknown): 'light' | 'full' | null {
+function parseRole(raw: unknown): 'light' | 'full' | null {
   return raw === 'light' || raw === 'full' ? raw : null
 }
 
-function saneRoom(raw: unknown): Room | null {
+function parseRoom(raw: unknown): Room | null {
   const room = raw as Partial<Room> | null | undefined
   if (typeof room?.networkId !== 'string' || !Array.isArray(room.relays)) return null
   // The checkpoint is not validated here. The node rejects an invalid checkpoint when it starts.
@@ -166,12 +166,12 @@ function saneRoom(raw: unknown): Room | null {
 }
 
 /** Checks only the shape. The simulator decides whether the family exists. */
-function saneRules(raw: unknown): FamilyRules | null {
+function parseRules(raw: unknown): FamilyRules | null {
   const rules = raw as Partial<FamilyRules> | null | undefined
   return typeof rules?.family === 'string' && typeof rules.mode === 'string' ? { family: rules.family, mode: rules.mode } : null
 }
 
-function transportsOf(search: string): Transports | null {
+function transportsFromQuery(search: string): Transports | null {
   const named = new URLSearchParams(search).get('transports')?.split(',')
   return named ? { tab: named.includes('tab'), webrtc: named.includes('webrtc'), relay: named.includes('relay') } : null
 }

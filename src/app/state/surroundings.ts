@@ -7,7 +7,7 @@ import type { AgentPrograms } from './node/agentPrograms'
 import type { Settings } from './settings.svelte'
 
 /** The browser-dependent services that a session needs, injected so that tests can replace them. */
-export interface Surroundings {
+export interface SessionEnvironment {
   backend: Backend
   bootstrap(): Promise<Bootstrap>
   rtcWire(): Promise<RtcWire | null>
@@ -16,10 +16,10 @@ export interface Surroundings {
   /** Loads the stored agent programs. It is not called until a node starts. */
   programs(): Promise<AgentPrograms>
   /** Asks the browser not to evict this site's data. Null if the browser has no such API. */
-  keepData: (() => Promise<boolean>) | null
+  requestPersistence: (() => Promise<boolean>) | null
   seed: number
   /** Whether the device is a phone or is set to save data. Such a device starts as a light node. */
-  small: boolean
+  isSmallDevice: boolean
   /** The family and mode in the URL, or null to use those chosen last. */
   rules: FamilyRules | null
 }

@@ -3,8 +3,8 @@
  * receives those of the others and keeps its own identity.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Hidden } from '../memes/hidden.svelte'
-import { Studio } from '../memes/studio.svelte'
+import { HiddenMemes } from '../memes/hidden.svelte'
+import { StudioState } from '../memes/studio.svelte'
 import { fakeStorage } from '../testing/fakeStorage'
 import { Guide } from './guide.svelte'
 import { AgentPrograms } from './node/agentPrograms'
@@ -15,20 +15,20 @@ import { Workbench } from './workbench.svelte'
  * Stubs the `storage` event listeners of `window`.
  * @returns a function that notifies them of a write by another tab
  */
-function otherTabs(): (key: string) => void {
-  const hearing = new Set<(event: { key: string }) => void>()
-  vi.stubGlobal('addEventListener', (type: string, hear: (event: { key: string }) => void) => type === 'storage' && hearing.add(hear))
-  vi.stubGlobal('removeEventListener', (_: string, hear: (event: { key: string }) => void) => hearing.delete(hear))
+function stubStorageEvents(): (key: string) => void {
+  const listeners = new Set<(event: { key: string }) => void>()
+  vi.stubGlobal('addEventListener', (type: string, listener: (event: { key: string }) => void) => type === 'storage' && listeners.add(listener))
+  vi.stubGlobal('removeEventListener', (_: string, listener: (event: { key: string }) => void) => listeners.delete(listener))
   return key => {
-    for (const hear of hearing) hear({ key })
+    for (const listener of listeners) listener({ key })
   }
 }
 
 let browser: ReturnType<typeof fakeStorage>
-let written: (key: string) => void
+let fireStorageEvent: (key: string) => void
 beforeEach(() => {
   browser = fakeStorage()
-  written = otherTabs()
+  fireStorageEvent = stubStorageEvents()
   vi.useFakeTimers()
 })
 afterEach(() => {
@@ -44,7 +44,7 @@ describe('settings', () => {
     node.change({ wasNode: true, name: 'Moth' })
     watcher.change({ theme: 'dark' })
     expect(open(0)).toMatchObject({ wasNode: true, name: 'Moth', theme: 'dark' })
-    written('quorumble.settings')
+    fireStorageEvent('quorumble.settings')
     expect(node.theme).toBe('dark')
     expect(watcher.wasNode).toBe(false)
   })
@@ -63,55 +63,55 @@ describe('settings', () => {
 it('storing one tab’s agent program does not overwrite another tab’s', () => {
   const [one, other] = [new AgentPrograms(browser), new AgentPrograms(browser)]
   const program = (toml: string) => ({ toml, script: null, peers: [] })
-  one.remember('a', program('# a'))
-  other.remember('b', program('# b'))
-  one.remember('a', program('# a2'))
-  expect(['a', 'b'].map(id => new AgentPrograms(browser).of(id)?.toml)).toEqual(['# a2', '# b'])
+  one.save('a', program('# a'))
+  other.save('b', program('# b'))
+  one.save('a', program('# a2'))
+  expect(['a', 'b'].map(id => new AgentPrograms(browser).get(id)?.toml)).toEqual(['# a2', '# b'])
 })
 
 it('the guide picks up progress made in another tab', () => {
   const [one, other] = [new Guide(browser), new Guide(browser)]
-  const end = one.follow()
+  const stopFollowing = one.follow()
   other.skip('start')
-  written('quorumble.guide')
+  fireStorageEvent('quorumble.guide')
   expect(one.progress).toEqual(other.progress)
-  end()
+  stopFollowing()
   other.restart()
-  written('quorumble.guide')
+  fireStorageEvent('quorumble.guide')
   expect(one.progress).not.toEqual(other.progress)
 })
 
 it('a meme hidden in one tab stays hidden in all tabs', () => {
-  const [one, other] = [new Hidden(browser), new Hidden(browser)]
+  const [one, other] = [new HiddenMemes(browser), new HiddenMemes(browser)]
   one.follow()
   other.hide('a')
-  written('quorumble.hidden-memes')
+  fireStorageEvent('quorumble.hidden-memes')
   one.hide('b')
-  expect(new Hidden(browser).memes).toEqual(['a', 'b'])
+  expect(new HiddenMemes(browser).memes).toEqual(['a', 'b'])
 })
 
 describe('drafts', () => {
   it('an idle studio adopts a newer draft, does not overwrite it on closing, and can undo to its own draft', () => {
-    const [idle, busy] = [new Studio(browser), new Studio(browser)]
+    const [idle, busy] = [new StudioState(browser), new StudioState(browser)]
     const before = idle.draft
     busy.change({ caption: 'newer' })
     vi.runAllTimers()
     idle.flush()
-    expect(new Studio(browser).draft.caption).toBe('newer')
+    expect(new StudioState(browser).draft.caption).toBe('newer')
     idle.follow()
-    written('quorumble.meme-draft')
+    fireStorageEvent('quorumble.meme-draft')
     expect(idle.draft.caption).toBe('newer')
     idle.undo()
     expect(idle.draft).toBe(before)
   })
 
   it('a studio with unsaved edits keeps them when another tab writes', () => {
-    const [one, other] = [new Studio(browser), new Studio(browser)]
+    const [one, other] = [new StudioState(browser), new StudioState(browser)]
     one.follow()
     one.change({ caption: 'mine' })
     other.change({ caption: 'theirs' })
     other.flush()
-    written('quorumble.meme-draft')
+    fireStorageEvent('quorumble.meme-draft')
     expect(one.draft.caption).toBe('mine')
   })
 
@@ -121,7 +121,7 @@ describe('drafts', () => {
     idle.follow()
     for (const toml of ['# n', '# newer']) {
       busy.change({ toml }, 'toml')
-      written('quorumble.agentDraft')
+      fireStorageEvent('quorumble.agentDraft')
     }
     expect(idle.draft.toml).toBe('# newer')
     idle.undo()

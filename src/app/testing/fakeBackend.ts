@@ -174,12 +174,12 @@ export class FakeNetwork {
 }
 
 /** Fakes the page's workers and records the calls made to them. */
-export class FakeWorlds {
+export class FakeWorkers {
   readonly sim = new FakeNetwork(5)
   readonly live = new FakeNetwork(6)
   options: StartOptions | null = null
   /** If set, `start` returns this failure. */
-  refuse: Result<Status> | LockedFailure | null = null
+  startFailure: Result<Status> | LockedFailure | null = null
   socialWatched = false
   readonly cuts: string[][] = []
   readonly simStarts: SimStart[] = []
@@ -221,7 +221,7 @@ export class FakeWorlds {
     return {
       start: async options => {
         this.options = options
-        return this.refuse ?? { ok: true, value: this.live.status() }
+        return this.startFailure ?? { ok: true, value: this.live.status() }
       },
       status: async () => this.live.status(),
       subscribe: async listener => {
@@ -237,7 +237,7 @@ export class FakeWorlds {
 }
 
 /** Builds a connection on which every method missing from `methods` resolves to undefined. */
-function connection<Api extends object>(told: Partial<Api>): Connection<Api> {
-  const api = new Proxy(told, { get: (target, name) => (Reflect.get(target, name) as unknown) ?? (async () => undefined) }) as Api
+function connection<Api extends object>(methods: Partial<Api>): Connection<Api> {
+  const api = new Proxy(methods, { get: (target, name) => (Reflect.get(target, name) as unknown) ?? (async () => undefined) }) as Api
   return { api, onFailure: () => undefined, close: () => undefined }
 }

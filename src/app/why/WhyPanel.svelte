@@ -4,8 +4,8 @@
   import { provideApp, useApp } from '../context'
   import { blockHref } from '../routes'
   import Dialog from '../components/Dialog.svelte'
-  import Words from '../components/Words.svelte'
-  import { answerTo } from './answerTo'
+  import NoBreakText from '../components/Words.svelte'
+  import { buildAnswer } from './answerTo'
   import WhyStep from './WhyStep.svelte'
 
   /**
@@ -20,13 +20,13 @@
   const hash = question.about === 'block' ? question.hash : null
 
   let detail = $state.raw<BlockDetail | null>(null)
-  let isAsked = $state(false)
+  let hasFetched = $state(false)
   const known = $derived(hash === null ? undefined : session.view.blocks.get(hash))
   /**
    * Changes with the block's status or vote counts, so that the effect fetches its details again.
    */
   const trigger = $derived(`${known?.status ?? ''}/${known?.notarisedWeight ?? 0}/${known?.finalisedWeight ?? 0}`)
-  const answer = $derived(answerTo(question, session, detail))
+  const answer = $derived(buildAnswer(question, session, detail))
 
   $effect(() => {
     void trigger
@@ -35,7 +35,7 @@
     void session.block(hash).then(result => {
       if (!isCurrent) return
       if (result.ok) detail = result.value
-      isAsked = true
+      hasFetched = true
     })
     return () => (isCurrent = false)
   })
@@ -43,14 +43,14 @@
 
 {#if answer !== null}
   <Dialog title={answer.question} aside {onclose}>
-    <p class="sentence"><Words text={answer.sentence} /></p>
+    <p class="sentence"><NoBreakText text={answer.sentence} /></p>
     <ol>
       {#each answer.steps as step, i (i)}<WhyStep {step} {detail} />{/each}
     </ol>
     {#if answer.help !== null}<p class="help"><strong>{whyText.help}</strong> {answer.help}</p>{/if}
     {#if hash !== null && detail !== null}<p><a class="button" href={blockHref(hash)} onclick={onclose}>{whyText.details}</a></p>{/if}
   </Dialog>
-{:else if isAsked || hash === null}
+{:else if hasFetched || hash === null}
   <Dialog title={whyText.gone} {onclose}><p>{whyText.goneNote}</p></Dialog>
 {/if}
 

@@ -4,10 +4,10 @@
   import { whyText } from '../i18n/why'
   import { useApp } from '../context'
   import { familyText } from '../logic/families'
-  import LineTable from '../components/LineTable.svelte'
-  import Mark from '../components/Mark.svelte'
-  import Words from '../components/Words.svelte'
-  import { needed } from './aboutBlock'
+  import ProposerRankingTable from '../components/LineTable.svelte'
+  import Avatar from '../components/Mark.svelte'
+  import NoBreakText from '../components/Words.svelte'
+  import { quorumOf } from './aboutBlock'
   import type { Step } from './answer'
 
   /** Shows one step of an answer, with the avatars of the nodes involved in it. */
@@ -15,42 +15,42 @@
   const { session } = useApp()
 
   /** The most avatars shown for one step. Further nodes are summarised as a count to save space. */
-  const FACES = 12
-  const SIGN = { done: '✓', missing: '…', later: '' }
-  const faces = $derived(step.faces ?? [])
+  const MAX_AVATARS = 12
+  const STATE_ICONS = { done: '✓', missing: '…', later: '' }
+  const participants = $derived(step.faces ?? [])
   const rules = $derived(detail?.rules ?? session.view.rules)
 </script>
 
 <li class={step.state}>
-  <span class="mark" aria-hidden="true">{SIGN[step.state]}</span>
+  <span class="mark" aria-hidden="true">{STATE_ICONS[step.state]}</span>
   <div class="stack">
-    <h3><Words text={step.title} /> <span class="visually-hidden">({whyText.state[step.state]})</span></h3>
-    {#if step.text}<p class="muted"><Words text={step.text} /></p>{/if}
-    {#if faces.length > 0}
+    <h3><NoBreakText text={step.title} /> <span class="visually-hidden">({whyText.state[step.state]})</span></h3>
+    {#if step.text}<p class="muted"><NoBreakText text={step.text} /></p>{/if}
+    {#if participants.length > 0}
       <ul>
-        {#each faces.slice(0, FACES) as face (face.publicKey)}
-          <li class:yes={face.done}>
-            <Mark publicKey={face.publicKey} size="34px" eyes={face.here ? 'open' : 'closed'} />
-            <span class="name" translate="no">{face.name}</span>
-            {#if face.note}<span class="note">{face.done ? '✓ ' : ''}{face.note}</span>{/if}
+        {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
+          <li class:yes={participant.done}>
+            <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
+            <span class="name" translate="no">{participant.name}</span>
+            {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
           </li>
         {/each}
       </ul>
-      {#if faces.length > FACES}<p class="muted small">{t.now.others(faces.length - FACES)}</p>{/if}
+      {#if participants.length > MAX_AVATARS}<p class="muted small">{t.now.others(participants.length - MAX_AVATARS)}</p>{/if}
     {/if}
     {#if step.numbers && detail}
       <details>
         <summary>{whyText.numbers}</summary>
         {#if step.numbers === 'line'}
           <p class="small">{familyText(rules, detail.candidates).why}</p>
-          <LineTable
+          <ProposerRankingTable
             candidates={detail.candidates}
             {rules}
             winner={detail.status === 'final' || detail.status === 'notarised' ? detail.proposer : null}
             decided={detail.status === 'final'}
           />
         {:else}
-          <p class="small">{whyText.rule(needed(detail.totalWeight), detail.totalWeight)}</p>
+          <p class="small">{whyText.rule(quorumOf(detail.totalWeight), detail.totalWeight)}</p>
           <p class="small">{whyText.rounds(detail.notarisedWeight, detail.finalisedWeight, detail.totalWeight)}</p>
         {/if}
       </details>

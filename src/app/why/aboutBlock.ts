@@ -5,16 +5,16 @@
 import type { BlockDetail, BlockView, FamilyRules, Status } from '../../bridge/views'
 import { byCheckpointText } from '../i18n/finalisedBy'
 import { whyText } from '../i18n/why'
-import { shownStatus, votesSeen } from '../logic/blockStatus'
+import { displayStatus, hasVoteCounts } from '../logic/blockStatus'
 import { familyText } from '../logic/families'
-import type { Line } from '../logic/line'
-import { storyText } from '../logic/storyText'
-import type { Answer, Face, Step } from './answer'
-import { missingVoters, type Absence } from './voters'
+import type { ProposerRanking } from '../logic/line'
+import { winnerText } from '../logic/storyText'
+import type { Answer, StepParticipant, Step } from './answer'
+import { missingVoters, type AbsenceFacts } from './voters'
 
 const text = whyText.block
 
-export interface BlockFacts extends Absence {
+export interface BlockFacts extends AbsenceFacts {
   block: BlockView
   /**
    * The block's certificates and ranked proposers, as far as this node has them. Null if the node
@@ -22,31 +22,31 @@ export interface BlockFacts extends Absence {
    */
   detail: Pick<BlockDetail, 'candidates' | 'notarisation' | 'finalisation'> | null
   /** The proposer ranking that this node observed during the round. */
-  line: Line | null
+  line: ProposerRanking | null
   rules: FamilyRules
   /** The block that became final at this height, if there is one. */
-  instead: BlockView | null
+  winningBlock: BlockView | null
   quorum: Status['quorum'] | null
   /** Whether this is a live room. Only then is the user's agent called "you". */
   live: boolean
 }
 
 /** Returns the smallest weight that is more than two thirds of `total`. */
-export const needed = (total: number): number => Math.floor((2 * total) / 3) + 1
+export const quorumOf = (total: number): number => Math.floor((2 * total) / 3) + 1
 
-export function aboutBlock(facts: BlockFacts): Answer {
-  const { block, instead, live, agents } = facts
-  const line = lineOf(facts)
+export function explainBlock(facts: BlockFacts): Answer {
+  const { block, winningBlock, live, agents } = facts
+  const line = candidatesOf(facts)
   const isMine = (key: string) => live && agents.some(agent => agent.mine && agent.publicKey === key)
   const mine = isMine(block.proposer)
   const name = block.proposerName
-  const status = shownStatus(block, line)
-  const first = stepsBefore(facts, mine)
+  const status = displayStatus(block, line)
+  const first = proposalSteps(facts, mine)
   if (status === 'fault')
     return { question: text.lost(name, mine), sentence: text.twice(name, mine), steps: [{ state: 'done', title: text.twiceNote }], help: null }
   if (status === 'stale') {
-    const title = instead === null ? text.uncounted : text.other(instead.proposerName, isMine(instead.proposer))
-    const sentence = instead === null ? title : storyText(line, instead, facts.rules, live)
+    const title = winningBlock === null ? text.uncounted : text.other(winningBlock.proposerName, isMine(winningBlock.proposer))
+    const sentence = winningBlock === null ? title : winnerText(line, winningBlock, facts.rules, live)
     return { question: text.lost(name, mine), sentence, steps: [...first, { state: 'done', title, text: text.one }], help: null }
   }
   if (block.checkpointHeight !== undefined) {
@@ -59,36 +59,36 @@ export function aboutBlock(facts: BlockFacts): Answer {
       title: text.final,
       text: live && facts.room?.authority != null ? `${text.finalNote} ${text.forcedNote}` : text.finalNote
     }
-    return { question: text.won(name, mine), sentence: storyText(line, block, facts.rules, live), steps: [...first, counted(facts), end], help: null }
+    return { question: text.won(name, mine), sentence: winnerText(line, block, facts.rules, live), steps: [...first, finalVotesStep(facts), end], help: null }
   }
-  return { question: text.waits(name, mine), ...waiting(facts, first) }
+  return { question: text.waits(name, mine), ...explainPending(facts, first) }
 }
 
-const lineOf = ({ detail, line }: BlockFacts) => (detail !== null && detail.candidates.length > 0 ? detail.candidates : (line?.candidates ?? []))
+const candidatesOf = ({ detail, line }: BlockFacts) => (detail !== null && detail.candidates.length > 0 ? detail.candidates : (line?.candidates ?? []))
 
 /**
  * Returns the opening steps of an answer: which nodes proposed a block, and how this proposer
  * ranked.
  */
-function stepsBefore(facts: BlockFacts, mine: boolean): Step[] {
+function proposalSteps(facts: BlockFacts, mine: boolean): Step[] {
   const { block, rules } = facts
-  const line = lineOf(facts)
+  const line = candidatesOf(facts)
   const sent = line.filter(({ hash }) => hash !== null)
-  const words = familyText(rules, line)
-  const faces = sent.map(({ proposer, name }): Face => ({ publicKey: proposer, name, note: null, done: proposer === block.proposer, here: true }))
-  const place = words.places ? text.place(block.proposerName, mine, block.rank) : words.rule
+  const familyStrings = familyText(rules, line)
+  const faces = sent.map(({ proposer, name }): StepParticipant => ({ publicKey: proposer, name, note: null, done: proposer === block.proposer, here: true }))
+  const place = familyStrings.places ? text.place(block.proposerName, mine, block.rank) : familyStrings.rule
   return [
     { state: 'done', title: text.sent(sent.length, block.proposerName, mine), ...(sent.length > 1 ? { text: text.offer, faces } : {}) },
-    { state: 'done', title: place, ...(words.places ? { text: words.rule } : {}), ...(line.length > 0 ? { numbers: 'line' as const } : {}) }
+    { state: 'done', title: place, ...(familyStrings.places ? { text: familyStrings.rule } : {}), ...(line.length > 0 ? { numbers: 'line' as const } : {}) }
   ]
 }
 
 /** Returns the step that lists the votes in a final block's finalisation certificate. */
-function counted({ block, detail }: BlockFacts): Step {
+function finalVotesStep({ block, detail }: BlockFacts): Step {
   const proof = detail?.finalisation ?? null
   if (proof !== null && proof.height > block.height) return { state: 'done', title: text.countedLater(proof.height), numbers: 'votes' }
-  if (proof === null && !votesSeen(block)) return { state: 'done', title: text.uncounted, text: text.uncountedNote }
-  const faces = (proof?.signatures ?? []).map(({ voter, name }): Face => ({ publicKey: voter, name, note: whyText.voted, done: true, here: true }))
+  if (proof === null && !hasVoteCounts(block)) return { state: 'done', title: text.uncounted, text: text.uncountedNote }
+  const faces = (proof?.signatures ?? []).map(({ voter, name }): StepParticipant => ({ publicKey: voter, name, note: whyText.voted, done: true, here: true }))
   const weight = proof?.weight ?? Math.max(block.finalisedWeight, block.notarisedWeight)
   return {
     state: 'done',
@@ -98,14 +98,14 @@ function counted({ block, detail }: BlockFacts): Step {
   }
 }
 
-function waiting(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'question'> {
+function explainPending(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'question'> {
   const { block, quorum } = facts
   const isStuck = quorum !== null && quorum.present < quorum.needed
   // Blocks above a stalled round get no votes, and further up their validator set is not even
   // known. For those blocks, report the weight that is online now.
   const isAhead = quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
   const all = isAhead ? quorum.weight : block.totalWeight
-  const need = needed(all)
+  const need = quorumOf(all)
   const won = !isAhead && block.notarisedWeight >= need
   const have = isAhead ? quorum.present : won ? block.finalisedWeight : block.notarisedWeight
   const { faces, help } = missingVoters(facts)

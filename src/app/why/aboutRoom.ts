@@ -2,7 +2,7 @@
 import type { AgentView, Status } from '../../bridge/views'
 import { pauseText } from '../i18n/pause'
 import { whyText } from '../i18n/why'
-import { absentAuthority, quorumGone, wayOn } from '../logic/governance'
+import { absentAuthority, isQuorumLost, whoCanRecover } from '../logic/governance'
 import type { Answer } from './answer'
 import { missingVoters } from './voters'
 
@@ -17,30 +17,30 @@ export interface RoomFacts {
   isCut: boolean
 }
 
-export function aboutRoom(facts: RoomFacts): Answer {
+export function explainRoom(facts: RoomFacts): Answer {
   const { status, agents, isCut, ownNetwork } = facts
   const { present, needed, weight } = status.quorum
-  if (status.reasonCode === 'called') return afterCall(facts)
+  if (status.reasonCode === 'called') return explainUnfinishedRecovery(facts)
   const isStuck = present < needed
-  if (!isStuck && !isCut && status.paused !== null) return withoutVotes(status)
-  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return unseen(facts)
+  if (!isStuck && !isCut && status.paused !== null) return explainPausedWithQuorum(status)
+  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return explainStallOnLightNode(facts)
   const { faces, help } = missingVoters({ agents, isCut, ownNetwork, room: status.room })
-  const canGoOn = !isCut && !ownNetwork && status.room.authority?.mine === true && quorumGone(status)
-  const could = isStuck && !isCut ? whoCould(facts) : null
+  const canForceRestart = !isCut && !ownNetwork && status.room.authority?.mine === true && isQuorumLost(status)
+  const note = isStuck && !isCut ? recoveryNote(facts) : null
   return {
     question: isStuck ? text.stuck : text.fine,
     sentence: isStuck ? (isCut ? text.cut : `${status.paused === null ? '' : `${pauseText.heading} `}${text.sentence(needed - present)}`) : text.fineSentence,
     steps: [
       { state: 'done', title: text.need(needed, weight), text: text.needNote },
       { state: isStuck ? 'missing' : 'done', title: text.here(present, weight), faces },
-      ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(could === null ? {} : { text: could }) }] : [])
+      ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(note === null ? {} : { text: note }) }] : [])
     ],
-    help: isStuck ? (canGoOn ? text.goOn : help) : null
+    help: isStuck ? (canForceRestart ? text.waitOrRestart : help) : null
   }
 }
 
 /** The room is paused although enough validators are reachable. */
-function withoutVotes({ quorum, room }: Status): Answer {
+function explainPausedWithQuorum({ quorum, room }: Status): Answer {
   return {
     question: text.stuck,
     sentence: `${pauseText.heading} ${pauseText.resumes}`,
@@ -48,7 +48,7 @@ function withoutVotes({ quorum, room }: Status): Answer {
       { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
       { state: 'missing', title: text.tooFewVote }
     ],
-    help: room.authority?.mine === true ? text.goOn : null
+    help: room.authority?.mine === true ? text.waitOrRestart : null
   }
 }
 
@@ -56,7 +56,7 @@ function withoutVotes({ quorum, room }: Status): Answer {
  * Enough validators are online, but they abstain because the authority started a recovery and then
  * went offline.
  */
-function afterCall({ status: { reason, room, quorum }, ownNetwork }: RoomFacts): Answer {
+function explainUnfinishedRecovery({ status: { reason, room, quorum }, ownNetwork }: RoomFacts): Answer {
   const name = room.authority?.name ?? ''
   return {
     question: text.stuck,
@@ -74,7 +74,7 @@ function afterCall({ status: { reason, room, quorum }, ownNetwork }: RoomFacts):
  * A light node knows which validators are online but not why they are stalled. The usual cause is
  * an offline authority, so the answer names it if there is one.
  */
-function unseen({ status, agents, ownNetwork }: RoomFacts): Answer {
+function explainStallOnLightNode({ status, agents, ownNetwork }: RoomFacts): Answer {
   const { quorum, room } = status
   const awaited = absentAuthority(room, agents, ownNetwork)
   return {
@@ -92,20 +92,20 @@ function unseen({ status, agents, ownNetwork }: RoomFacts): Answer {
  * Describes who can restart the room if the missing validators do not return. Returns null while
  * the node still expects them back.
  */
-function whoCould({ status, agents, ownNetwork }: RoomFacts): string | null {
+function recoveryNote({ status, agents, ownNetwork }: RoomFacts): string | null {
   const { room } = status
-  if (!quorumGone(status) && status.role !== 'light') return ownNetwork ? text.reopen : null
+  if (!isQuorumLost(status) && status.role !== 'light') return ownNetwork ? text.reopen : null
   const name = room.authority?.name ?? ''
-  switch (wayOn(room, agents, ownNetwork)) {
+  switch (whoCanRecover(room, agents, ownNetwork)) {
     case 'me':
       return ownNetwork ? text.reopen : text.you
     case 'authority':
-      return (room.carriesOn ? text.goesOn : text.couldGoOn)(name)
+      return (room.carriesOn ? text.authorityRecovers : text.authorityCanRestart)(name)
     case 'authority-returns':
       return text.whenBack(name)
     case 'next-tab':
       return text.nextTab(name)
     case 'nobody':
-      return room.leakAfter === null ? text.nobodyCould : text.leaks(room.leakAfter)
+      return room.leakAfter === null ? text.noAuthority : text.leaks(room.leakAfter)
   }
 }

@@ -5,7 +5,7 @@
 import type { Hex } from '../../bridge/views'
 
 /** A node shown at a step. `note` is the caption under its avatar, or null for none. */
-export interface Face {
+export interface StepParticipant {
   publicKey: Hex
   name: string
   note: string | null
@@ -20,7 +20,7 @@ export interface Step {
   state: 'done' | 'missing' | 'later'
   title: string
   text?: string
-  faces?: readonly Face[]
+  faces?: readonly StepParticipant[]
   /**
    * Which details the step can expand: the proposer ranking (`line`) or both voting phases
    * (`votes`).

@@ -5,9 +5,9 @@
 import type { BlockDetail } from '../../bridge/views'
 import type { Session } from '../state/session.svelte'
 import { isCutOff } from '../logic/condition'
-import { aboutBlock } from './aboutBlock'
-import { aboutMe } from './aboutMe'
-import { aboutRoom } from './aboutRoom'
+import { explainBlock } from './aboutBlock'
+import { explainOwnVote } from './aboutMe'
+import { explainRoom } from './aboutRoom'
 import type { Answer } from './answer'
 import type { Question } from './question'
 
@@ -15,24 +15,24 @@ import type { Question } from './question'
  * @param detail The details of the block in question, or null until they have loaded.
  * @returns Null while the block or the node's status is unknown.
  */
-export function answerTo(question: Question, { view, live, tab }: Pick<Session, 'view' | 'live' | 'tab'>, detail: BlockDetail | null): Answer | null {
+export function buildAnswer(question: Question, { view, live, tab }: Pick<Session, 'view' | 'live' | 'tab'>, detail: BlockDetail | null): Answer | null {
   const { status, agents, me, peers } = view
   const isCut = isCutOff(peers)
   const ownNetwork = live && tab.ownNetwork
   if (question.about !== 'block') {
     if (status === null) return null
-    return question.about === 'me' ? aboutMe({ status, me, agents }) : aboutRoom({ status, agents, ownNetwork, isCut })
+    return question.about === 'me' ? explainOwnVote({ status, me, agents }) : explainRoom({ status, agents, ownNetwork, isCut })
   }
   const block = view.blocks.get(question.hash) ?? detail
   if (block === null) return null
-  const line = view.lines.get(block.height) ?? null
-  const instead = view.chain?.blocks.find(({ height, status: where }) => height === block.height && where === 'final') ?? null
-  return aboutBlock({
+  const line = view.rankings.get(block.height) ?? null
+  const winningBlock = view.chain?.blocks.find(({ height, status: where }) => height === block.height && where === 'final') ?? null
+  return explainBlock({
     block,
     detail,
     line,
     rules: detail?.rules ?? line?.rules ?? view.rules,
-    instead,
+    winningBlock,
     agents,
     quorum: status?.quorum ?? null,
     room: status?.room ?? null,

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { AgentView, BlockDetail, Candidate, Status } from '../../bridge/views'
 import { FakeNetwork } from '../testing/fakeBackend'
 import { whyText } from '../i18n/why'
-import { aboutBlock, type BlockFacts } from './aboutBlock'
-import { aboutMe } from './aboutMe'
-import { aboutRoom } from './aboutRoom'
+import { explainBlock, type BlockFacts } from './aboutBlock'
+import { explainOwnVote } from './aboutMe'
+import { explainRoom } from './aboutRoom'
 
 /** A network of six nodes, of which the second is the user's. */
 const network = new FakeNetwork(6)
@@ -20,12 +20,12 @@ describe('explanation of a block’s status', () => {
     finalisation: { signatures: signatures(5), weight: 5, totalWeight: 6, height: 8, hash: block.hash }
   } satisfies BlockFacts['detail']
   const about = (change: Partial<BlockFacts>) =>
-    aboutBlock({
+    explainBlock({
       block,
       detail,
       line: null,
       rules: network.rules,
-      instead: null,
+      winningBlock: null,
       isCut: false,
       room: null,
       ownNetwork: false,
@@ -90,7 +90,7 @@ describe('explanation of a block’s status', () => {
 
   it('names the winning block when explaining a block that lost', () => {
     const own = agents.find(({ mine }) => mine)!
-    const lost = about({ block: { ...block, status: 'stale', proposer: own.publicKey, proposerName: own.name }, instead: block })
+    const lost = about({ block: { ...block, status: 'stale', proposer: own.publicKey, proposerName: own.name }, winningBlock: block })
     expect(lost.question).toBe('Why did your block lose?')
     expect(lost.sentence).toContain('Moth-42 drew the smallest ticket')
     expect(lost.steps.at(-1)!.title).toBe('Moth-42’s block became final at this height.')
@@ -119,7 +119,7 @@ describe('explanation of a stalled room', () => {
   const away = agents.map((agent, i) => ({ ...agent, online: i < 3 }))
   const founder = (i: number) => ({ publicKey: agents[i]!.publicKey, name: agents[i]!.name, mine: agents[i]!.mine })
   const about = (authority: Status['room']['authority'], ownNetwork = false) =>
-    aboutRoom({ status: { ...stuck, room: { ...stuck.room, authority, carriesOn: false } }, agents: away, ownNetwork, isCut: false })
+    explainRoom({ status: { ...stuck, room: { ...stuck.room, authority, carriesOn: false } }, agents: away, ownNetwork, isCut: false })
 
   it('counts the missing votes and names the authority that could force a restart', () => {
     const { question, sentence, steps, help } = about(founder(0))
@@ -132,14 +132,14 @@ describe('explanation of a stalled room', () => {
   it('reports that the authority is offline', () => expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
   it('suggests opening another tab when the room has no server', () => expect(about(founder(5), true).help).toContain('open another tab'))
   it('suggests only reconnecting when the user has cut this tab off', () => {
-    const { sentence, help, steps } = aboutRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
+    const { sentence, help, steps } = explainRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
     expect(sentence).toMatch(/^You cut yourself off/)
     expect(help).toContain('Reconnect')
     expect(JSON.stringify([help, steps])).not.toContain('wake')
   })
   it('names the authority that started a recovery and then went offline', () => {
     const called: Status = { ...status, reasonCode: 'called', reason: 'It had just asked.', room: { ...status.room, authority: founder(5) } }
-    const { question, sentence, steps, help } = aboutRoom({ status: called, agents, ownNetwork: false, isCut: false })
+    const { question, sentence, steps, help } = explainRoom({ status: called, agents, ownNetwork: false, isCut: false })
     expect([question, sentence]).toEqual(['Why are no blocks becoming final?', 'It had just asked.'])
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
     expect(help).toContain('Otter-61')
@@ -147,12 +147,12 @@ describe('explanation of a stalled room', () => {
   it('advises restarting an offline authority, or opening a tab if the room has no server', () => {
     expect(about(founder(5)).help).toBe('ask the person who runs Otter-61 to start it again.')
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
-    expect(aboutRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
+    expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
   })
   it('names an offline authority on a light node, and otherwise reports that the cause is not visible', () => {
     const light: Status = { ...status, role: 'light', reasonCode: 'light', stalledSince: 1, room: { ...status.room, authority: founder(5), carriesOn: true } }
     const phone = (change: Partial<Status>, online: boolean) =>
-      aboutRoom({
+      explainRoom({
         status: { ...light, ...change },
         agents: agents.map((agent, i) => ({ ...agent, online: i !== 5 || online })),
         ownNetwork: false,
@@ -174,10 +174,10 @@ describe('explanation of a stalled room', () => {
   it('reports a paused room even if enough validators are reachable', () => {
     const paused = { since: 1, missing: [], newcomers: 0 }
     for (const each of [stuck, status])
-      expect(aboutRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(/^The room is paused/)
+      expect(explainRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(/^The room is paused/)
   })
   it('reports no problem once enough validators are online', () => {
-    const { sentence, steps } = aboutRoom({ status, agents, ownNetwork: false, isCut: false })
+    const { sentence, steps } = explainRoom({ status, agents, ownNetwork: false, isCut: false })
     expect(sentence).toMatch(/^No\./)
     expect(steps.every(({ state }) => state === 'done')).toBe(true)
   })
@@ -185,7 +185,7 @@ describe('explanation of a stalled room', () => {
 
 describe('explanation of whether this tab votes', () => {
   const me = agents.find(({ mine }) => mine)!
-  const about = (change: Partial<Status>) => aboutMe({ status: { ...status, ...change }, me, agents })
+  const about = (change: Partial<Status>) => explainOwnVote({ status: { ...status, ...change }, me, agents })
 
   it('shows a newcomer the height at which it starts voting', () => {
     const { question, sentence, steps } = about({ validator: false, seat: { ...status.seat, votesFrom: 17 } })

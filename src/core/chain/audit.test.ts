@@ -16,13 +16,13 @@ describe('auditBlock', () => {
     const { networkId, rules } = room.network
     room.signers.push(signerAt(20))
     room
-      .say(compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5n, 2n), compose.register(networkId, signerAt(20), 'Newcomer'), room.social(2, 3, 1))
+      .submit(compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5n, 2n), compose.register(networkId, signerAt(20), 'Newcomer'), room.social(2, 3, 1))
       .mine()
     const steps = auditBlock(rules, parent.state!, parent.hashBytes, room.tip.transactions!, room.state)
     expect(steps.map(({ part }) => part)).toEqual(['start', 'transaction', 'transaction', 'transaction', 'end'])
     const [start, transfer, registration, praise, end] = steps.map(({ changes }) => changes)
     expect(find(start!, 'blocks', 'recent', 0, 'hash')).toEqual({ path: ['blocks', 'recent', 0, 'hash'], before: null, after: parent.hashBytes })
-    const [from, to] = [room.place(0), room.place(1)]
+    const [from, to] = [room.agentIndex(0), room.agentIndex(1)]
     const grant = 100_000n
     expect(find(transfer!, 'agents', 'records', from, 'balance')).toMatchObject({ before: grant, after: grant - 7n })
     expect(find(transfer!, 'agents', 'records', to, 'balance')).toMatchObject({ before: grant, after: grant + 5n })
@@ -35,7 +35,7 @@ describe('auditBlock', () => {
     )
     expect(find(registration!, 'agents', 'treasury')!.after).toBe((find(registration!, 'agents', 'treasury')!.before as bigint) - grant)
     expect(find(registration!, 'agents', 'records', 4, 'publicKey')).toMatchObject({ before: null, after: room.key(4) })
-    expect(find(praise!, 'social', 'relationships', room.place(3), 0, 'trust')).toMatchObject({ before: null, after: 1030 })
+    expect(find(praise!, 'social', 'relationships', room.agentIndex(3), 0, 'trust')).toMatchObject({ before: null, after: 1030 })
     expect(find(end!, 'blocks', 'chain', 'height')).toMatchObject({ before: 0, after: 1 })
     expect(find(end!, 'blocks', 'chain', 'transactions')).toMatchObject({ before: 0n, after: 3n })
   })
@@ -43,13 +43,13 @@ describe('auditBlock', () => {
   it('covers every difference between the two states, and finds none between equal states', () => {
     const room = new Room(4)
     const parent = room.tip
-    room.say(room.meme(0, 'once upon a chain', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()
+    room.submit(room.meme(0, 'once upon a chain', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()
     const steps = auditBlock(room.network.rules, parent.state!, parent.hashBytes, room.tip.transactions!, room.state)
     const touched = new Set(steps.flatMap(({ changes }) => changes.map(({ path }) => path.join('.'))))
     const whole = changesBetween(parent.state!, room.state)
     for (const { path } of whole) expect(touched).toContain(path.join('.'))
     expect(changesBetween(room.state, room.state)).toEqual([])
-    const copy = new Room(4).say(room.meme(0, 'x')).network.tree.final.state!
+    const copy = new Room(4).submit(room.meme(0, 'x')).network.tree.final.state!
     expect(toHex(State.hashTreeRoot(State.toValueFromViewDU(copy.view)))).toBe(toHex(parent.state!.root))
     expect(changesBetween(copy, parent.state!), 'distinct objects with equal content').toEqual([])
   })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { toHex, u32le } from '../bytes'
 import { encode } from '../codec'
 import { taggedHash } from '../crypto/hash'
-import { KEPT_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS, MAX_PROPOSALS_OF_ONE, MAX_PROPOSALS_PER_HEIGHT, MAX_TWINS } from '../limits'
+import { RETAINED_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS, MAX_PROPOSALS_PER_PROPOSER, MAX_PROPOSALS_PER_HEIGHT, MAX_EQUIVOCATING_BLOCKS } from '../limits'
 import { TransactionList } from '../schema'
 import type { Header } from '../schema'
 import { blockHash, proposalBytes } from '../signing'
@@ -101,7 +101,7 @@ describe('BlockTree.add', () => {
       const other = altered(network, flood, { timestamp: TEST_TIME + 2000 * (i + 1) })
       network.tree.add(other.hashBytes, other.header, other.signature, null, 0)
     }
-    expect(network.tree.at(1), 'two blocks suffice as evidence').toHaveLength(MAX_TWINS)
+    expect(network.tree.at(1), 'two blocks suffice as evidence').toHaveLength(MAX_EQUIVOCATING_BLOCKS)
     const honest = makeBlock(network, network.tree.final, { rank: 0 })
     expect(network.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
   })
@@ -119,14 +119,14 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     return tree.add(blockHash(networkId, header), header, block.signature, null, 0)
   }
   /** Makes every proposer's turn valid, so that only the capacity limits apply. */
-  const open = (made: TestNetwork): TestNetwork => {
+  const allowAllTurns = (made: TestNetwork): TestNetwork => {
     const family = { ...made.tree.rules.familyOf(made.tree.final.state!), checkTurn: () => null }
     Object.assign(made.tree.rules, { familyOf: () => family })
     return made
   }
 
   it('accepts a new proposer\'s first block when 128 agents have filled the height with two headers each', () => {
-    const made = open(network())
+    const made = allowAllTurns(network())
     const honest = makeBlock(made, made.tree.final, { rank: 3 })
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT / 2; i++) for (const turn of [1, 2]) expect(headerOnly(made, honest, i, 0, turn).ok).toBe(true)
     expect(made.tree.at(1)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
@@ -135,7 +135,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
   })
 
   it('accepts a block at a height filled by 256 agents only if it outranks one of their headers', () => {
-    const made = open(network())
+    const made = allowAllTurns(network())
     const [first, last] = [makeBlock(made, made.tree.final, { rank: 0 }), makeBlock(made, made.tree.final, { rank: 3 })]
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) expect(headerOnly(made, first, i, 1 + (i % 2)).ok).toBe(true)
     expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0)).toMatchObject({ code: 'height-full' })
@@ -149,7 +149,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
   })
 
   it('accepts a child of a certified block when executed blocks on other parents fill the height', () => {
-    const made = open(network())
+    const made = allowAllTurns(network())
     const [trunk, ...branches] = [0, 1, 2].map(rank => addBlock(made.tree, makeBlock(made, made.tree.final, { rank }))) as [BlockEntry, ...BlockEntry[]]
     for (const each of [trunk, ...branches]) expect(made.tree.stateOf(each)).not.toBeNull()
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) {
@@ -176,7 +176,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const made = network()
     const first = makeBlock(made, made.tree.final, { rank: 0 })
     const last = makeBlock(made, made.tree.final, { rank: 3 })
-    open(made)
+    allowAllTurns(made)
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) {
       expect(headerOnly(made, last, i, 3).ok).toBe(true)
       made.tree.at(1).at(-1)!.state = last.state
@@ -187,7 +187,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
   })
 
   it('evicts a block on an unexecuted parent for a block on an executed parent', () => {
-    const made = open(network())
+    const made = allowAllTurns(network())
     const parents = Array.from({ length: 130 }, (_, i) => {
       const added = headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1)
       return added.ok ? added.value : (undefined as never)
@@ -196,7 +196,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.stateOf(good)).not.toBeNull()
     const honest = makeBlock(made, good)
     const on = (parent: BlockEntry, number: number) => headerOnly(made, { ...honest, header: { ...honest.header, parent: parent.hashBytes } }, number, 0)
-    for (const [i, parent] of parents.entries()) for (const liar of [0, 1]) on(parent, 1000 + 2 * i + liar)
+    for (const [i, parent] of parents.entries()) for (const adversary of [0, 1]) on(parent, 1000 + 2 * i + adversary)
     const below = on(made.tree.at(2)[0]!, 5000)
     expect(below, 'the height does not follow the parent').toMatchObject({ code: 'bad-height' })
     expect(made.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
@@ -204,14 +204,14 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
   })
 
   it('limits the blocks of one proposer across different parents (S10)', () => {
-    const made = open(network())
-    const parents = Array.from({ length: MAX_PROPOSALS_OF_ONE + 4 }, (_, i) => headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1))
+    const made = allowAllTurns(network())
+    const parents = Array.from({ length: MAX_PROPOSALS_PER_PROPOSER + 4 }, (_, i) => headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1))
     const [good] = grow(made, made.tree.final, 1) as [BlockEntry]
     const child = makeBlock(made, good)
     const results = parents.map(parent =>
       headerOnly(made, { ...child, header: { ...child.header, parent: parent.ok ? parent.value.hashBytes : new Uint8Array(32) } }, 77, 0)
     )
-    expect(results.filter(({ ok }) => ok)).toHaveLength(MAX_PROPOSALS_OF_ONE)
+    expect(results.filter(({ ok }) => ok)).toHaveLength(MAX_PROPOSALS_PER_PROPOSER)
   })
 })
 
@@ -348,8 +348,8 @@ describe('finalisation (S2)', () => {
 
   it('prunes final blocks that are older than the retention window (S10)', () => {
     const network = createNetwork(1)
-    for (let i = 0; i < KEPT_FINAL_BLOCKS + 20; i++) network.tree.finalise(grow(network, network.tree.final, 1)[0]!)
-    expect(network.tree.size).toBe(KEPT_FINAL_BLOCKS + 1)
+    for (let i = 0; i < RETAINED_FINAL_BLOCKS + 20; i++) network.tree.finalise(grow(network, network.tree.final, 1)[0]!)
+    expect(network.tree.size).toBe(RETAINED_FINAL_BLOCKS + 1)
     expect(network.tree.at(19)).toEqual([])
     expect(network.tree.at(20)).toHaveLength(1)
   })

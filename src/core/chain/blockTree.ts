@@ -3,8 +3,8 @@
  * each block once, on demand, on top of its parent's state, and holds the result. It does not track
  * votes.
  */
-import { equalBytes, fromHex, hexOf } from '../bytes'
-import { KEPT_FINAL_BLOCKS, MAX_PROPOSALS_OF_ONE, MAX_PROPOSALS_PER_HEIGHT, MAX_TWINS } from '../limits'
+import { equalBytes, fromHex, cachedHex } from '../bytes'
+import { RETAINED_FINAL_BLOCKS, MAX_PROPOSALS_PER_PROPOSER, MAX_PROPOSALS_PER_HEIGHT, MAX_EQUIVOCATING_BLOCKS } from '../limits'
 import { assert, fail } from '../result'
 import type { Failure, Result } from '../result'
 import type { Header, Transaction } from '../schema'
@@ -36,7 +36,7 @@ export interface BlockEntry {
   checkpointHeight?: number
 }
 
-const NOBODY: readonly BlockEntry[] = []
+const NO_BLOCKS: readonly BlockEntry[] = []
 
 /** Returns whether a block must be accepted regardless of the tree's capacity limits. */
 export type Wanted = (height: number, hash: string) => boolean
@@ -47,9 +47,9 @@ const neverWanted: Wanted = () => false
  * Orders eviction candidates. Scores are compared lexicographically, and the highest is evicted
  * first. `share` is the number of competing blocks from the same proposer.
  */
-type Standing = readonly [unexecuted: number, share: number, rank: number]
+type EvictionScore = readonly [unexecuted: number, share: number, rank: number]
 
-function isWorse(a: Standing, b: Standing): boolean {
+function isWorse(a: EvictionScore, b: EvictionScore): boolean {
   const at = a.findIndex((value, i) => value !== b[i])
   return at >= 0 && a[at]! > b[at]!
 }
@@ -58,9 +58,9 @@ export class BlockTree {
   readonly #blocks = new Map<string, BlockEntry>()
   readonly #byHeight = new Map<number, BlockEntry[]>()
   /** The blocks above the final block, in order of arrival. */
-  readonly #open = new Set<BlockEntry>()
+  readonly #unfinalised = new Set<BlockEntry>()
   /** The unfinalised blocks, indexed by height and then by proposer. */
-  readonly #byMaker = new Map<number, Map<string, BlockEntry[]>>()
+  readonly #byProposer = new Map<number, Map<string, BlockEntry[]>>()
   /** The states of recently executed blocks, including blocks that have left the tree. */
   readonly states = new StateCache()
   #final: BlockEntry
@@ -90,20 +90,20 @@ export class BlockTree {
    * replaced when a block is removed, so copy it if you need a stable list.
    */
   at(height: number): readonly BlockEntry[] {
-    return this.#byHeight.get(height) ?? NOBODY
+    return this.#byHeight.get(height) ?? NO_BLOCKS
   }
 
   /** Returns one proposer's blocks at an unfinalised height, in order of arrival. */
-  madeBy({ height, proposer }: Pick<Header, 'height' | 'proposer'>): readonly BlockEntry[] {
-    return this.#byMaker.get(height)?.get(hexOf(proposer)) ?? NOBODY
+  proposedBy({ height, proposer }: Pick<Header, 'height' | 'proposer'>): readonly BlockEntry[] {
+    return this.#byProposer.get(height)?.get(cachedHex(proposer)) ?? NO_BLOCKS
   }
 
-  #setMadeBy({ height, proposer }: Header, entries: BlockEntry[]): void {
-    const makers = this.#byMaker.get(height) ?? new Map<string, BlockEntry[]>()
-    if (entries.length > 0) makers.set(hexOf(proposer), entries)
-    else makers.delete(hexOf(proposer))
-    if (makers.size > 0) this.#byMaker.set(height, makers)
-    else this.#byMaker.delete(height)
+  #setProposedBy({ height, proposer }: Header, entries: BlockEntry[]): void {
+    const byProposer = this.#byProposer.get(height) ?? new Map<string, BlockEntry[]>()
+    if (entries.length > 0) byProposer.set(cachedHex(proposer), entries)
+    else byProposer.delete(cachedHex(proposer))
+    if (byProposer.size > 0) this.#byProposer.set(height, byProposer)
+    else this.#byProposer.delete(height)
   }
 
   all(): IterableIterator<BlockEntry> {
@@ -135,31 +135,31 @@ export class BlockTree {
     now: number,
     isWanted: Wanted = neverWanted
   ): Result<BlockEntry> {
-    const hash = hexOf(hashBytes)
+    const hash = cachedHex(hashBytes)
     const known = this.#blocks.get(hash)
     if (known !== undefined) {
       known.transactions ??= transactions
       return { ok: true, value: known }
     }
-    const parent = this.#blocks.get(hexOf(header.parent))
+    const parent = this.#blocks.get(cachedHex(header.parent))
     if (header.height <= this.#final.height) return fail('below-final')
     if (parent === undefined) return fail('unknown-parent')
     if (parent.height + 1 !== header.height) return fail('bad-height')
-    const isFirst = this.madeBy(header).length === 0 && this.at(header.height).length < MAX_PROPOSALS_PER_HEIGHT
+    const isFirst = this.proposedBy(header).length === 0 && this.at(header.height).length < MAX_PROPOSALS_PER_HEIGHT
     if (!isFirst && !isWanted(header.height, hash)) {
       const siblings = this.at(header.height)
-      const beside = siblings.filter(other => other.parent === parent.hash)
-      const isOwn = (other: BlockEntry): boolean => equalBytes(other.header.proposer, header.proposer)
-      if (beside.filter(isOwn).length >= MAX_TWINS) return fail('equivocator', 'this proposer already has two blocks on this parent, which prove equivocation')
+      const sameParent = siblings.filter(other => other.parent === parent.hash)
+      const hasSameProposer = (other: BlockEntry): boolean => equalBytes(other.header.proposer, header.proposer)
+      if (sameParent.filter(hasSameProposer).length >= MAX_EQUIVOCATING_BLOCKS) return fail('equivocator', 'this proposer already has two blocks on this parent, which prove equivocation')
       const isTrunk = (hash: string): boolean => hash === this.#final.hash || isWanted(header.height - 1, hash)
       const isOnTrunk = isTrunk(parent.hash)
-      if (!isOnTrunk && siblings.filter(isOwn).length >= MAX_PROPOSALS_OF_ONE)
+      if (!isOnTrunk && siblings.filter(hasSameProposer).length >= MAX_PROPOSALS_PER_PROPOSER)
         return fail('height-full', 'this proposer has reached its limit of blocks at this height')
-      const rivals = isOnTrunk ? beside : siblings.length < MAX_PROPOSALS_PER_HEIGHT ? [] : siblings.filter(other => !isTrunk(other.parent))
+      const rivals = isOnTrunk ? sameParent : siblings.length < MAX_PROPOSALS_PER_HEIGHT ? [] : siblings.filter(other => !isTrunk(other.parent))
       const holdsWanted = (other: BlockEntry): boolean =>
         isWanted(other.height, other.hash) || other.children.some(hash => holdsWanted(this.#blocks.get(hash)!))
-      const loose = (): BlockEntry[] => rivals.filter(other => !holdsWanted(other))
-      if (rivals.length >= MAX_PROPOSALS_PER_HEIGHT && !this.#makeRoom(loose(), parent, header)) return fail('height-full')
+      const evictable = (): BlockEntry[] => rivals.filter(other => !holdsWanted(other))
+      if (rivals.length >= MAX_PROPOSALS_PER_HEIGHT && !this.#evictFor(evictable(), parent, header)) return fail('height-full')
     }
     const entry: BlockEntry = {
       hash,
@@ -189,35 +189,35 @@ export class BlockTree {
    * new block's turn is not verified. An evicted block is accepted again if a quorum votes for it.
    * @returns False if the new block is no better than any block that could be evicted.
    */
-  #makeRoom(rivals: readonly BlockEntry[], parent: BlockEntry, header: Header): boolean {
-    const useless = rivals.find(entry => entry.state === null && (entry.invalid !== null || this.#isUsurped(entry.parent, entry.header)))
-    if (useless !== undefined) return this.#drop(useless)
-    const hasTurn = parent.state !== null && !this.#isUsurped(parent.hash, header)
-    const shares = new Map<string, number>()
-    for (const entry of rivals) shares.set(hexOf(entry.header.proposer), (shares.get(hexOf(entry.header.proposer)) ?? 0) + 1)
-    const standing = (on: BlockEntry | undefined, { rank }: Header, share: number) => [on?.state == null ? 1 : 0, share, rank] as const
-    let worst: { entry: BlockEntry | null; standing: Standing } = {
+  #evictFor(rivals: readonly BlockEntry[], parent: BlockEntry, header: Header): boolean {
+    const useless = rivals.find(entry => entry.state === null && (entry.invalid !== null || this.#isOutOfTurn(entry.parent, entry.header)))
+    if (useless !== undefined) return this.#removeSubtree(useless)
+    const hasTurn = parent.state !== null && !this.#isOutOfTurn(parent.hash, header)
+    const blockCounts = new Map<string, number>()
+    for (const entry of rivals) blockCounts.set(cachedHex(entry.header.proposer), (blockCounts.get(cachedHex(entry.header.proposer)) ?? 0) + 1)
+    const score = (on: BlockEntry | undefined, { rank }: Header, share: number) => [on?.state == null ? 1 : 0, share, rank] as const
+    let worst: { entry: BlockEntry | null; score: EvictionScore } = {
       entry: null,
-      standing: standing(parent, header, (shares.get(hexOf(header.proposer)) ?? 0) + 1)
+      score: score(parent, header, (blockCounts.get(cachedHex(header.proposer)) ?? 0) + 1)
     }
     for (const entry of rivals) {
       if (entry.state !== null && (entry.children.length > 0 || !hasTurn)) continue
-      const its = standing(this.#blocks.get(entry.parent), entry.header, shares.get(hexOf(entry.header.proposer))!)
-      if (isWorse(its, worst.standing)) worst = { entry, standing: its }
+      const entryScore = score(this.#blocks.get(entry.parent), entry.header, blockCounts.get(cachedHex(entry.header.proposer))!)
+      if (isWorse(entryScore, worst.score)) worst = { entry, score: entryScore }
     }
-    return worst.entry !== null && this.#drop(worst.entry)
+    return worst.entry !== null && this.#removeSubtree(worst.entry)
   }
 
   /**
    * Removes a block and all its descendants. Callers ensure that no descendant has been executed.
    */
-  #drop(entry: BlockEntry): true {
-    for (const hash of [...entry.children]) this.#drop(this.#blocks.get(hash)!)
+  #removeSubtree(entry: BlockEntry): true {
+    for (const hash of [...entry.children]) this.#removeSubtree(this.#blocks.get(hash)!)
     this.#remove(entry)
     return true
   }
 
-  #isUsurped(parent: string, header: Header): boolean {
+  #isOutOfTurn(parent: string, header: Header): boolean {
     const state = this.#blocks.get(parent)?.state ?? null
     return state !== null && this.rules.familyOf(state).checkTurn(state, header) !== null
   }
@@ -228,9 +228,9 @@ export class BlockTree {
     if (siblings === undefined) this.#byHeight.set(entry.height, [entry])
     else siblings.push(entry)
     if (entry === this.#final) return
-    this.#open.add(entry)
-    const others = this.madeBy(entry.header)
-    this.#setMadeBy(entry.header, others.length === 0 ? [entry] : [...others, entry])
+    this.#unfinalised.add(entry)
+    const others = this.proposedBy(entry.header)
+    this.#setProposedBy(entry.header, others.length === 0 ? [entry] : [...others, entry])
   }
 
   /**
@@ -304,13 +304,13 @@ export class BlockTree {
     const finals = this.path(this.#final, to)
     assert(finals.length > 0, 'finality moves forward along one branch')
     this.#final = to
-    const stale = [...this.#open].filter(entry => (entry.height > to.height ? !this.isAncestor(to, entry) : entry !== finals.at(entry.height - to.height - 1)))
-    for (const entry of this.#open) if (entry.height <= to.height) this.#open.delete(entry)
-    for (const { height } of finals) this.#byMaker.delete(height)
+    const stale = [...this.#unfinalised].filter(entry => (entry.height > to.height ? !this.isAncestor(to, entry) : entry !== finals.at(entry.height - to.height - 1)))
+    for (const entry of this.#unfinalised) if (entry.height <= to.height) this.#unfinalised.delete(entry)
+    for (const { height } of finals) this.#byProposer.delete(height)
     // Stale blocks at final heights stay in the tree for display. Stale blocks above the final
     // block are removed, because they can never be built on.
     for (const entry of stale) if (entry.height > to.height) this.#remove(entry)
-    this.#forgetBelow(to.height - KEPT_FINAL_BLOCKS)
+    this.#pruneBelow(to.height - RETAINED_FINAL_BLOCKS)
     return { finals, stale }
   }
 
@@ -321,11 +321,11 @@ export class BlockTree {
    */
   reroot(root: BlockEntry): BlockEntry[] {
     assert(root.state !== null && root.height > this.#final.height, 'a new root must have a state and be above the final block')
-    const dropped = [...this.#open].filter(({ hash }) => hash !== root.hash)
-    this.#open.clear()
+    const dropped = [...this.#unfinalised].filter(({ hash }) => hash !== root.hash)
+    this.#unfinalised.clear()
     this.#blocks.clear()
     this.#byHeight.clear()
-    this.#byMaker.clear()
+    this.#byProposer.clear()
     this.#final = root
     this.#insert(root)
     return dropped
@@ -334,7 +334,7 @@ export class BlockTree {
   /**
    * Removes all blocks below a height, which bounds how many old blocks and states stay in memory.
    */
-  #forgetBelow(height: number): void {
+  #pruneBelow(height: number): void {
     for (const [at, entries] of this.#byHeight) {
       if (at >= height) continue
       for (const { hash } of entries) this.#blocks.delete(hash)
@@ -344,10 +344,10 @@ export class BlockTree {
 
   #remove(entry: BlockEntry): void {
     this.#blocks.delete(entry.hash)
-    this.#open.delete(entry)
-    this.#setMadeBy(
+    this.#unfinalised.delete(entry)
+    this.#setProposedBy(
       entry.header,
-      this.madeBy(entry.header).filter(other => other !== entry)
+      this.proposedBy(entry.header).filter(other => other !== entry)
     )
     const siblings = this.at(entry.height).filter(other => other !== entry)
     if (siblings.length === 0) this.#byHeight.delete(entry.height)
@@ -366,10 +366,10 @@ export function rootEntry(
   transactions: Transaction[] = []
 ): BlockEntry {
   return {
-    hash: hexOf(hashBytes),
+    hash: cachedHex(hashBytes),
     hashBytes,
     header,
-    parent: hexOf(header.parent),
+    parent: cachedHex(header.parent),
     height: header.height,
     signature,
     transactions,

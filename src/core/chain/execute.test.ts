@@ -51,7 +51,7 @@ describe('buildBlock transaction selection', () => {
         expect(bytes).toBe(bodyOf(transactions))
         expect(bytes).toBeLessThanOrEqual(maxBytes)
         expect(transactions.length).toBeLessThanOrEqual(maxTransactions)
-        expect(transactions.length + skipped.full + skipped.refused).toBe(candidates.length)
+        expect(transactions.length + skipped.full + skipped.rejected).toBe(candidates.length)
       })
     )
   })
@@ -68,8 +68,8 @@ describe('buildBlock transaction selection', () => {
   })
 
   it('leaves out an invalid transaction and includes the others', () => {
-    const broke = compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 10n ** 15n)
-    const built = build([broke, ...small.slice(1)])
+    const overdraft = compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 10n ** 15n)
+    const built = build([overdraft, ...small.slice(1)])
     expect(built.transactions).toEqual(small.slice(1))
     expect(built.skipped).toEqual({ full: 0, rejected: 1 })
   })

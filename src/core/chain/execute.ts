@@ -4,10 +4,10 @@
  * ends, and the chain record.
  */
 import { equalBytes, u32le } from '../bytes'
-import { committee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
+import { selectCommittee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
 import { taggedHash } from '../crypto/hash'
 import type { VrfScheme } from '../crypto/vrfScheme'
-import type { PlacedHeader, Turn } from '../families/family'
+import type { PendingHeader, Turn } from '../families/family'
 import type { FamilyOf } from '../families/registry'
 import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits'
 import { assert, fail, ok } from '../result'
@@ -16,9 +16,9 @@ import { Transaction, TransactionList } from '../schema'
 import type { AgentRecord, Genesis, Header } from '../schema'
 import { transactionRoot } from '../signing'
 import { expectedAgents, settleAttendance } from '../state/attendance'
-import { beginBlock, begunOn } from '../state/blockStart'
+import { beginBlock, sharedBlockStart } from '../state/blockStart'
 import { recordDrama } from '../state/drama'
-import { partsOf } from '../state/pool'
+import { rewardWeightsOf } from '../state/pool'
 import { settleSpace, spaceOf } from '../state/provedSpace'
 import type { TransactionContext } from '../state/rule'
 import { applyTransaction, checkTransaction } from '../state/transactions'
@@ -98,17 +98,17 @@ function nextSeed(parent: WorldState, output: Uint8Array): Uint8Array {
  * Pays out fees and the block reward as the family specifies. The reward comes from the treasury
  * and undistributed fees go into it, so the total supply is constant (S6).
  */
-function pay(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PlacedHeader, fees: bigint): void {
+function payRewards(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader, fees: bigint): void {
   const before = edit.treasury
-  let left = before + fees
+  let remaining = before + fees
   for (const { to, amount } of rules.familyOf(parent).payouts(parent, header.proposer, fees, before)) {
     const record = edit.agent(to)
-    assert(record !== null && amount >= 0n && amount <= left, 'a payout must go to a registered agent and not exceed the available funds')
+    assert(record !== null && amount >= 0n && amount <= remaining, 'a payout must go to a registered agent and not exceed the available funds')
     const shared = equalBytes(to, header.proposer) ? shareReward(edit, record, amount) : 0n
     edit.update(to, { balance: record.balance + amount - shared })
-    left -= amount
+    remaining -= amount
   }
-  edit.treasury = left
+  edit.treasury = remaining
 }
 
 /**
@@ -117,15 +117,15 @@ function pay(edit: StateEdit, rules: ChainRules, parent: WorldState, header: Pla
  * @returns The total amount distributed.
  */
 function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bigint {
-  const generous = activeAlliances(edit, proposer).sort((a, b) => b.offer.terms.rewardShare - a.offer.terms.rewardShare)[0]
-  if (generous === undefined || generous.offer.terms.rewardShare === 0) return 0n
-  const promised = (amount * BigInt(generous.offer.terms.rewardShare)) / 1000n
-  const parts = partsOf(edit, generous.offer, proposer.publicKey)
+  const mostGenerous = activeAlliances(edit, proposer).sort((a, b) => b.offer.terms.rewardShare - a.offer.terms.rewardShare)[0]
+  if (mostGenerous === undefined || mostGenerous.offer.terms.rewardShare === 0) return 0n
+  const sharedAmount = (amount * BigInt(mostGenerous.offer.terms.rewardShare)) / 1000n
+  const parts = rewardWeightsOf(edit, mostGenerous.offer, proposer.publicKey)
   const all = parts.reduce((sum, { weight }) => sum + weight, 0n)
   let given = 0n
   for (const { member, weight } of parts) {
     if (equalBytes(member, proposer.publicKey)) continue
-    const part = (promised * weight) / all
+    const part = (sharedAmount * weight) / all
     edit.update(member, { balance: edit.agent(member)!.balance + part })
     given += part
   }
@@ -136,7 +136,7 @@ function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bi
  * Fines each proposer that missed its turn, up to its balance, and resets the missed-turn count of
  * this block's proposer.
  */
-function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PlacedHeader): void {
+function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader): void {
   const missed = rules.familyOf(parent).missed(parent, header)
   for (const publicKey of missed) {
     const record = edit.agent(publicKey)
@@ -158,17 +158,17 @@ function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
   if (!isLastOfEpoch(height, epochLength)) return
   const { sets } = edit.decidedSets()
   const last = sets.at(-1)!
-  const here = expectedAgents(edit).filter(edit.hereAt(height, rules.genesis.heartbeatTtl))
-  const seats = committee(here, spaceOf(edit), height, rules.genesis, edit.knowsLeaving ? last : null)
-  const following = seats.length > 0 ? seats : last
-  edit.decideSets(epochOf(height + 1, epochLength), [...sets.slice(1), following].slice(-(lookahead + 1)))
+  const present = expectedAgents(edit).filter(edit.presencePredicate(height, rules.genesis.heartbeatTtl))
+  const members = selectCommittee(present, spaceOf(edit), height, rules.genesis, edit.knowsLeaving ? last : null)
+  const nextSet = members.length > 0 ? members : last
+  edit.decideSets(epochOf(height + 1, epochLength), [...sets.slice(1), nextSet].slice(-(lookahead + 1)))
 }
 
 /**
  * Advances the family's memory. If a scheduled configuration starts with the next epoch, activates
  * it and initialises the memory of the incoming family instead.
  */
-function remember(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PlacedHeader): void {
+function updateFamilyMemory(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader): void {
   const { scheduled } = edit
   if (scheduled?.epoch === epochOf(header.height + 1, rules.genesis.epochLength) && isLastOfEpoch(header.height, rules.genesis.epochLength)) {
     edit.config = scheduled.config
@@ -181,34 +181,34 @@ function remember(edit: StateEdit, rules: ChainRules, parent: WorldState, header
   if (memory !== null) edit.memory = memory
 }
 
-function finishBlock(edit: StateEdit, rules: ChainRules, parent: WorldState, place: PlacedHeader, included: readonly Transaction[]): WorldState {
-  pay(
+function finishBlock(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader, included: readonly Transaction[]): WorldState {
+  payRewards(
     edit,
     rules,
     parent,
-    place,
+    header,
     included.reduce((sum, transaction) => sum + transaction.fee, 0n)
   )
-  settleTurns(edit, rules, parent, place)
-  settleSpace(edit, place.height)
+  settleTurns(edit, rules, parent, header)
+  settleSpace(edit, header.height)
   const { epochLength, heartbeatTtl } = rules.genesis
   const longest = Math.max(heartbeatTtl, rules.familyOf(parent).heartbeatTtl)
-  settleAttendance(edit, place.height, longest, isLastOfEpoch(place.height, epochLength))
-  closeEpoch(edit, rules, place.height)
+  settleAttendance(edit, header.height, longest, isLastOfEpoch(header.height, epochLength))
+  closeEpoch(edit, rules, header.height)
   const { chain } = edit
-  chain.height = place.height
-  chain.parent = place.parent
-  chain.timestamp = place.timestamp
+  chain.height = header.height
+  chain.parent = header.parent
+  chain.timestamp = header.timestamp
   chain.previousSeed = parent.chain.seed
-  chain.seed = place.seed
-  chain.producer = place.proposer
-  chain.txRoot = place.txRoot
+  chain.seed = header.seed
+  chain.producer = header.proposer
+  chain.txRoot = header.txRoot
   chain.transactions += BigInt(included.length)
-  remember(edit, rules, parent, place)
+  updateFamilyMemory(edit, rules, parent, header)
   return edit.finish()
 }
 
-export interface Built {
+export interface BuiltBlock {
   header: Header
   transactions: Transaction[]
   /** The encoded size of the transaction list. */
@@ -217,7 +217,7 @@ export interface Built {
    * The number of candidates left out because a limit was reached (`full`) or because they are
    * invalid in this block (`rejected`).
    */
-  skipped: { full: number; refused: number }
+  skipped: { full: number; rejected: number }
   state: WorldState
 }
 
@@ -250,11 +250,11 @@ export function buildBlock(
   timestamp: number,
   candidates: readonly Transaction[],
   limits: BodyLimits = CHAIN_LIMITS
-): Built {
+): BuiltBlock {
   const height = parent.height + 1
   const edit = beginBlock(parent, parentHash)
   const context = { state: edit, height, genesis: rules.genesis, networkId: rules.networkId }
-  const { transactions, bytes, skipped } = fill(context, transactionRules(rules), candidates, {
+  const { transactions, bytes, skipped } = selectTransactions(context, transactionRules(rules), candidates, {
     maxBytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes),
     maxTransactions: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions)
   })
@@ -263,13 +263,13 @@ export function buildBlock(
   assert(output !== null, 'the author must produce a well-formed VRF proof')
   const seed = nextSeed(parent, output)
   const txRoot = transactionRoot(transactions)
-  const placed: PlacedHeader = { height, parent: parentHash, timestamp, proposer: author.publicKey, rank: turn.rank, txRoot, vrf, seed, claim: turn.claim }
+  const placed: PendingHeader = { height, parent: parentHash, timestamp, proposer: author.publicKey, rank: turn.rank, txRoot, vrf, seed, claim: turn.claim }
   const state = finishBlock(edit, rules, parent, placed, transactions)
   return { header: { ...placed, stateRoot: state.root }, transactions, bytes, skipped, state }
 }
 
 /** Applies, in order, the candidates that are valid and fit within the limits. */
-function fill(context: TransactionContext, { check, apply }: TransactionRules, candidates: readonly Transaction[], { maxBytes, maxTransactions }: BodyLimits) {
+function selectTransactions(context: TransactionContext, { check, apply }: TransactionRules, candidates: readonly Transaction[], { maxBytes, maxTransactions }: BodyLimits) {
   const transactions: Transaction[] = []
   const skipped = { full: 0, refused: 0 }
   let bytes = 0
@@ -314,7 +314,7 @@ export function checkHeader(rules: ChainRules, parent: WorldState, parentHash: U
  * hash.
  */
 export function nextContext({ genesis, networkId }: ChainRules, state: WorldState, hash: Uint8Array): TransactionContext {
-  return { state: begunOn(state, hash), height: state.height + 1, genesis, networkId }
+  return { state: sharedBlockStart(state, hash), height: state.height + 1, genesis, networkId }
 }
 
 /**

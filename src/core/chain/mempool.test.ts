@@ -165,6 +165,6 @@ describe('Mempool resizing and arrival order', () => {
 
   it('lists transactions in order of arrival', () => {
     const transactions = [make(1, 0, 1n), make(2, 0, 9n), make(3, 0, 5n)]
-    expect(filled(transactions).arrived()).toEqual(transactions)
+    expect(filled(transactions).inArrivalOrder()).toEqual(transactions)
   })
 })

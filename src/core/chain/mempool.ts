@@ -3,14 +3,14 @@
  * are totally ordered (by descending fee per byte, then by id), so nodes with the same transactions
  * build the same list.
  */
-import { hexOf } from '../bytes'
+import { cachedHex } from '../bytes'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { Transaction } from '../schema'
 import { transactionId } from '../signing'
 
-interface Waiting {
+interface MempoolEntry {
   readonly id: string
   readonly transaction: Transaction
   readonly sender: string
@@ -19,18 +19,18 @@ interface Waiting {
 }
 
 /** Caches the sort keys of each transaction object, shared by all mempools in the process. */
-const known = new WeakMap<Transaction, Waiting>()
+const entryCache = new WeakMap<Transaction, MempoolEntry>()
 
-function waiting(transaction: Transaction): Waiting {
-  let entry = known.get(transaction)
+function entryOf(transaction: Transaction): MempoolEntry {
+  let entry = entryCache.get(transaction)
   if (entry !== undefined) return entry
   const feeRate = (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
-  entry = { id: hexOf(transactionId(transaction)), transaction, sender: hexOf(transaction.sender), feeRate }
-  known.set(transaction, entry)
+  entry = { id: cachedHex(transactionId(transaction)), transaction, sender: cachedHex(transaction.sender), feeRate }
+  entryCache.set(transaction, entry)
   return entry
 }
 
-function before(a: Waiting, b: Waiting): number {
+function compareEntries(a: MempoolEntry, b: MempoolEntry): number {
   if (a.feeRate !== b.feeRate) return a.feeRate > b.feeRate ? -1 : 1
   return a.id < b.id ? -1 : 1
 }
@@ -47,17 +47,17 @@ export interface MempoolLimits {
   readonly perSender: number
 }
 
-const NOBODY: ReadonlySet<string> = new Set()
-const NOTHING: readonly Waiting[] = []
+const NO_MEMBERS: ReadonlySet<string> = new Set()
+const NO_ENTRIES: readonly MempoolEntry[] = []
 
 export class Mempool {
-  readonly #byId = new Map<string, Waiting>()
+  readonly #byId = new Map<string, MempoolEntry>()
   /** Each sender's entries, oldest first. */
-  readonly #bySender = new Map<string, readonly Waiting[]>()
-  #ordered: Waiting[] | null = null
+  readonly #bySender = new Map<string, readonly MempoolEntry[]>()
+  #ordered: MempoolEntry[] | null = null
   #capacity: number
   /** Cached value of `maxSenderCount`, or null if it must be recomputed. */
-  #largestShare: number | null = null
+  #maxSenderCount: number | null = null
   readonly #members: () => ReadonlySet<string>
 
   /**
@@ -66,7 +66,7 @@ export class Mempool {
    */
   constructor(
     readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
-    members: () => ReadonlySet<string> = () => NOBODY
+    members: () => ReadonlySet<string> = () => NO_MEMBERS
   ) {
     this.#capacity = limits.transactions
     this.#members = members
@@ -83,13 +83,13 @@ export class Mempool {
   resize(capacity: number): void {
     this.#capacity = Math.min(this.limits.transactions, Math.max(MIN_MEMPOOL_TRANSACTIONS, capacity))
     const members = this.#members()
-    for (const spares of [true, false])
-      for (const { id, sender } of [...this.#sorted()].reverse()) if (this.size > this.#capacity && !(spares && this.#hasPart(sender, members))) this.remove(id)
+    for (const sparesMembers of [true, false])
+      for (const { id, sender } of [...this.#sorted()].reverse()) if (this.size > this.#capacity && !(sparesMembers && this.#isWithinQuota(sender, members))) this.remove(id)
   }
 
   /** The largest number of pending transactions from any one sender. */
-  get largestShare(): number {
-    return (this.#largestShare ??= Math.max(0, ...Array.from(this.#bySender.values(), ({ length }) => length)))
+  get maxSenderCount(): number {
+    return (this.#maxSenderCount ??= Math.max(0, ...Array.from(this.#bySender.values(), ({ length }) => length)))
   }
 
   get size(): number {
@@ -105,19 +105,19 @@ export class Mempool {
    * more per byte.
    */
   add(transaction: Transaction): Failure | null {
-    const entry = waiting(transaction)
+    const entry = entryOf(transaction)
     const { id, sender } = entry
     if (this.#byId.has(id)) return fail('duplicate')
-    const others = this.#lineOf(sender)
-    const rival = others.find(other => other.transaction.nonce === transaction.nonce)
-    if (rival !== undefined && rival.feeRate >= entry.feeRate) return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
-    if (rival === undefined && others.length >= this.limits.perSender) return fail('mempool-sender-full')
-    if (rival === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
-    if (rival !== undefined) this.remove(rival.id)
+    const others = this.#entriesOf(sender)
+    const sameNonce = others.find(other => other.transaction.nonce === transaction.nonce)
+    if (sameNonce !== undefined && sameNonce.feeRate >= entry.feeRate) return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
+    if (sameNonce === undefined && others.length >= this.limits.perSender) return fail('mempool-sender-full')
+    if (sameNonce === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
+    if (sameNonce !== undefined) this.remove(sameNonce.id)
     this.#byId.set(id, entry)
-    const line = this.#bySender.has(sender) ? [...this.#lineOf(sender), entry] : [entry]
-    this.#bySender.set(sender, line)
-    if (this.#largestShare !== null) this.#largestShare = Math.max(this.#largestShare, line.length)
+    const entries = this.#bySender.has(sender) ? [...this.#entriesOf(sender), entry] : [entry]
+    this.#bySender.set(sender, entries)
+    if (this.#maxSenderCount !== null) this.#maxSenderCount = Math.max(this.#maxSenderCount, entries.length)
     this.#ordered = null
     return null
   }
@@ -126,14 +126,14 @@ export class Mempool {
     const entry = this.#byId.get(id)
     if (entry === undefined) return
     this.#byId.delete(id)
-    const line = this.#lineOf(entry.sender)
-    if (line.length === 1) this.#bySender.delete(entry.sender)
+    const entries = this.#entriesOf(entry.sender)
+    if (entries.length === 1) this.#bySender.delete(entry.sender)
     else
       this.#bySender.set(
         entry.sender,
-        line.filter(other => other !== entry)
+        entries.filter(other => other !== entry)
       )
-    this.#largestShare = null
+    this.#maxSenderCount = null
     this.#ordered = null
   }
 
@@ -143,12 +143,12 @@ export class Mempool {
   }
 
   /** Returns the transactions oldest first. */
-  arrived(): Transaction[] {
+  inArrivalOrder(): Transaction[] {
     return [...this.#byId.values()].map(entry => entry.transaction)
   }
 
-  #sorted(): Waiting[] {
-    return (this.#ordered ??= [...this.#byId.values()].sort(before))
+  #sorted(): MempoolEntry[] {
+    return (this.#ordered ??= [...this.#byId.values()].sort(compareEntries))
   }
 
   /** Returns the sender's first unused nonce at or above its on-chain nonce. */
@@ -160,11 +160,11 @@ export class Mempool {
   }
 
   of(sender: Uint8Array): Transaction[] {
-    return this.#lineOf(hexOf(sender)).map(entry => entry.transaction)
+    return this.#entriesOf(cachedHex(sender)).map(entry => entry.transaction)
   }
 
-  #lineOf(sender: string): readonly Waiting[] {
-    return this.#bySender.get(sender) ?? NOTHING
+  #entriesOf(sender: string): readonly MempoolEntry[] {
+    return this.#bySender.get(sender) ?? NO_ENTRIES
   }
 
   /** Removes the transactions that `isDead` reports can never be included. */
@@ -178,8 +178,8 @@ export class Mempool {
    * with a few funded keys could otherwise crowd them out.
    * @param extra Additional transactions of this sender to count on top of its pending ones.
    */
-  #hasPart(sender: string, members: ReadonlySet<string>, more = 0): boolean {
-    return members.has(sender) && this.#lineOf(sender).length + more <= Math.max(1, Math.floor(this.#capacity / members.size))
+  #isWithinQuota(sender: string, members: ReadonlySet<string>, extra = 0): boolean {
+    return members.has(sender) && this.#entriesOf(sender).length + extra <= Math.max(1, Math.floor(this.#capacity / members.size))
   }
 
   /**
@@ -187,10 +187,10 @@ export class Mempool {
    * sorts before it or is itself protected.
    * @returns Whether a transaction was evicted.
    */
-  #evictFor(entry: Waiting): boolean {
+  #evictFor(entry: MempoolEntry): boolean {
     const members = this.#members()
-    const worst = this.#sorted().findLast(({ sender }) => !this.#hasPart(sender, members))
-    if (worst === undefined || (!this.#hasPart(entry.sender, members, 1) && before(entry, worst) >= 0)) return false
+    const worst = this.#sorted().findLast(({ sender }) => !this.#isWithinQuota(sender, members))
+    if (worst === undefined || (!this.#isWithinQuota(entry.sender, members, 1) && compareEntries(entry, worst) >= 0)) return false
     this.remove(worst.id)
     return true
   }

@@ -2,8 +2,8 @@
  * Decides which transactions go into a block first when not all pending ones fit. This is a
  * proposer policy; block validity does not depend on it.
  */
-import { hexOf, toHex } from '../bytes'
-import { weighted } from '../consensus/validatorSet'
+import { cachedHex, toHex } from '../bytes'
+import { agentsWithWeight } from '../consensus/validatorSet'
 import { MAX_VALIDATORS } from '../limits'
 import { AGENT_ACTIVE, AGENT_INVITED, Transaction } from '../schema'
 import type { Genesis } from '../schema'
@@ -14,9 +14,9 @@ import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
 import type { BodyLimits } from './execute'
 
 /** Duties are the transactions that keep the validator sets accurate. They pay no fee. */
-const DUTIES: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
+const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
 
-const holders = new WeakMap<WorldState, ReadonlySet<string>>()
+const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /**
  * Returns the public keys (hex) of the senders whose duties have priority: the members of all
@@ -27,15 +27,15 @@ const holders = new WeakMap<WorldState, ReadonlySet<string>>()
  * displace, and the most recently active, in case the earliest have left.
  * @param state The state of a final block or of a block to build on.
  */
-export function seatHolders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
-  let known = holders.get(state)
+export function prioritySenders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
+  let known = prioritySendersByState.get(state)
   if (known === undefined) {
     const active = state.agents().filter(({ status }) => status === AGENT_ACTIVE || status === AGENT_INVITED)
-    const returning = weighted(active, spaceOf(state), state.height, membership).map(({ agent }) => agent)
+    const returning = agentsWithWeight(active, spaceOf(state), state.height, membership).map(({ agent }) => agent)
     const first = [...returning].sort((a, b) => a.registeredAt - b.registeredAt).slice(0, MAX_VALIDATORS)
     const last = [...returning].sort((a, b) => b.lastHeartbeat - a.lastHeartbeat).slice(0, MAX_VALIDATORS)
     known = new Set([...state.sets.flatMap(({ weights }) => [...weights.keys()]), ...[...first, ...last].map(({ publicKey }) => toHex(publicKey))])
-    holders.set(state, known)
+    prioritySendersByState.set(state, known)
   }
   return known
 }
@@ -49,29 +49,29 @@ export function seatHolders(state: WorldState, { membership }: Pick<Genesis, 'me
  * @param state The parent block's state.
  * @returns The reordered list, or `candidates` itself if everything fits.
  */
-export function seatsFirst(
+export function prioritiseDuties(
   candidates: readonly Transaction[],
   state: WorldState,
   genesis: Pick<Genesis, 'membership'>,
   limits: BodyLimits
 ): readonly Transaction[] {
-  const room = { bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes), count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions) }
+  const capacity = { bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes), count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions) }
   let bytes = 0
   for (const transaction of candidates) bytes += sizeOf(transaction)
-  if (candidates.length <= room.count && bytes <= room.bytes) return candidates
-  const members = seatHolders(state, genesis)
-  const share = { bytes: Math.floor(room.bytes / members.size), count: Math.max(1, Math.floor(room.count / members.size)) }
-  const own = new Map<string, Transaction[]>()
+  if (candidates.length <= capacity.count && bytes <= capacity.bytes) return candidates
+  const members = prioritySenders(state, genesis)
+  const share = { bytes: Math.floor(capacity.bytes / members.size), count: Math.max(1, Math.floor(capacity.count / members.size)) }
+  const bySender = new Map<string, Transaction[]>()
   for (const transaction of candidates) {
-    const sender = hexOf(transaction.sender)
+    const sender = cachedHex(transaction.sender)
     // Transactions already included in a tentative block stay in the mempool until that block is
     // final, so skip used nonces.
     if (!members.has(sender) || transaction.nonce < (state.agent(transaction.sender)?.nonce ?? 0)) continue
-    const known = own.get(sender)
-    if (known === undefined) own.set(sender, [transaction])
+    const known = bySender.get(sender)
+    if (known === undefined) bySender.set(sender, [transaction])
     else known.push(transaction)
   }
-  const first = [...own.values()]
+  const first = [...bySender.values()]
     .map(transactions => ({ silentSince: state.agent(transactions[0]!.sender)?.lastHeartbeat ?? 0, transactions: upToDuties(transactions, share) }))
     .sort((a, b) => a.silentSince - b.silentSince)
     .flatMap(({ transactions }) => transactions)
@@ -87,13 +87,13 @@ const sizeOf = (transaction: Transaction): number => Transaction.value_serialize
  * however small the share is.
  */
 function upToDuties(transactions: readonly Transaction[], share: { bytes: number; count: number }): Transaction[] {
-  const inTurn = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)
+  const byNonce = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)
   let bytes = 0
   let end = 0
-  for (const [i, transaction] of inTurn.entries()) {
+  for (const [i, transaction] of byNonce.entries()) {
     bytes += sizeOf(transaction)
     if (i > 0 && bytes > share.bytes) break
-    if (DUTIES.has(transaction.kind)) end = i + 1
+    if (DUTY_KINDS.has(transaction.kind)) end = i + 1
   }
-  return inTurn.slice(0, end)
+  return byNonce.slice(0, end)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../bytes'
-import { KEPT_FINAL_BLOCKS } from '../limits'
+import { RETAINED_FINAL_BLOCKS } from '../limits'
 import { addBlock, createNetwork, makeBlock } from '../testing/network'
 import type { BlockEntry } from './blockTree'
 import { HOT_STATES, StateCache } from './stateCache'
@@ -18,7 +18,7 @@ describe('StateCache', () => {
     const [left, right] = [grow(tree.final), grow(tree.final, 1)]
     expect(tree.states.get(left.header.stateRoot)).toBe(left.state)
     expect(tree.states.get(right.header.stateRoot)).toBe(right.state)
-    for (let entry = left; entry.height < KEPT_FINAL_BLOCKS + 10; entry = grow(entry)) tree.finalise(entry)
+    for (let entry = left; entry.height < RETAINED_FINAL_BLOCKS + 10; entry = grow(entry)) tree.finalise(entry)
     expect(tree.get(left.hash)).toBeUndefined()
     expect(toHex(tree.states.get(left.header.stateRoot)!.root)).toBe(toHex(left.header.stateRoot))
     expect(tree.states.get(new Uint8Array(32))).toBeNull()

@@ -17,16 +17,16 @@ const setOf = (n: number, weights: number[] = []) =>
 const block = (fill: number, height = 1) => ({ height, hashBytes: new Uint8Array(32).fill(fill) })
 
 /** The smallest weight strictly above two thirds of n, indexed by n and calculated by hand. */
-const LEAST = [0, 1, 2, 3, 3, 4, 5, 5, 6, 7, 7]
+const MIN_QUORUMS = [0, 1, 2, 3, 3, 4, 5, 5, 6, 7, 7]
 
 describe('quorum threshold', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('requires strictly more than two thirds of %i validators', n => {
-    const least = LEAST[n]!
-    expect(quorumWeight(n)).toBe(least)
-    for (let weight = 0; weight <= n; weight++) expect(isQuorum(weight, n)).toBe(weight >= least)
+    const minQuorum = MIN_QUORUMS[n]!
+    expect(quorumWeight(n)).toBe(minQuorum)
+    for (let weight = 0; weight <= n; weight++) expect(isQuorum(weight, n)).toBe(weight >= minQuorum)
     const set = setOf(n)
-    expect(checkCertificate(certificateFor(network, signers.slice(0, least), block(1)), set)).toBeNull()
-    expect(checkCertificate(certificateFor(network, signers.slice(0, least - 1), block(1)), set)).toMatchObject({ code: 'certificate-weight' })
+    expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum), block(1)), set)).toBeNull()
+    expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum - 1), block(1)), set)).toMatchObject({ code: 'certificate-weight' })
   })
 
   it('counts weight rather than signers, measured against the total weight of the set', () => {
@@ -151,7 +151,7 @@ describe('RoundRecord vote counting', () => {
         0
       )
     const record = new RoundRecord(1)
-    for (let liar = 0; liar < 21; liar++) for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) cast(liar, 1000 + liar * MAX_HASHES_PER_VOTER + i)
+    for (let adversary = 0; adversary < 21; adversary++) for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) cast(adversary, 1000 + adversary * MAX_HASHES_PER_VOTER + i)
     let certificate: unknown = null
     for (let honest = 21; honest < 64; honest++) certificate ??= cast(honest, 7)
     expect(certificate).toMatchObject({ kind: VOTE_NOTARISE })

@@ -1,5 +1,5 @@
 /** Builds certificates and checks them against the validator set of their own height (R4, R9). */
-import { compareBytes, hexOf } from '../bytes'
+import { compareBytes, cachedHex } from '../bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
 import { memo } from '../memo'
 import { fail } from '../result'
@@ -37,22 +37,22 @@ export interface Members {
  * A certificate's weight is computed on receipt and again by the consensus rules, almost always
  * against the same set, so the last result is cached.
  */
-const weighed = new WeakMap<Certificate['signatures'], { weights: Members['weights']; weight: number }>()
+const weightCache = new WeakMap<Certificate['signatures'], { weights: Members['weights']; weight: number }>()
 
 /**
  * Returns the total weight of the signers, or null if any signer is not a member, which invalidates
  * the whole certificate.
  */
 export function certificateWeight({ signatures }: Certificate, { weights }: Members): number | null {
-  const known = weighed.get(signatures)
+  const known = weightCache.get(signatures)
   if (known?.weights === weights) return known.weight
   let weight = 0
   for (const { voter } of signatures) {
-    const own = weights.get(hexOf(voter))
-    if (own === undefined) return null
-    weight += own
+    const voterWeight = weights.get(cachedHex(voter))
+    if (voterWeight === undefined) return null
+    weight += voterWeight
   }
-  weighed.set(signatures, { weights, weight })
+  weightCache.set(signatures, { weights, weight })
   return weight
 }
 

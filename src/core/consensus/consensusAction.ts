@@ -3,7 +3,7 @@ import type { BlockEntry } from '../chain/blockTree'
 import type { Turn } from '../families/family'
 import type { Certificate, Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
-import type { Rest } from './rest'
+import type { AbstentionRange } from './rest'
 import type { VoteRow } from './voteGuard'
 
 /** For `store`, the node must persist the vote record before it signs and sends the vote (R6). */
@@ -16,4 +16,4 @@ export type ConsensusAction =
   | { do: 'voteEvidence'; first: Vote; second: Vote }
   | { do: 'leaked'; height: number; set: ValidatorSet }
   /** A recovery checkpoint has ended this node's abstention (R13). */
-  | { do: 'restEnded'; rest: Rest }
+  | { do: 'restEnded'; abstention: AbstentionRange }

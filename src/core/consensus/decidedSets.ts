@@ -3,7 +3,7 @@
  * each set a few epochs before it takes effect, so a validator never votes in an epoch whose set
  * could still change.
  */
-import { KEPT_EPOCHS } from '../limits'
+import { RETAINED_EPOCHS } from '../limits'
 import type { ValidatorSet } from '../state/worldState'
 import { epochOf } from './validatorSet'
 
@@ -26,7 +26,7 @@ export class DecidedSets {
    */
   learn(sets: readonly ValidatorSet[]): void {
     for (const set of sets) this.#byEpoch.set(set.epoch, set)
-    for (const epoch of this.#byEpoch.keys()) if (epoch + KEPT_EPOCHS < sets[0]!.epoch) this.#byEpoch.delete(epoch)
+    for (const epoch of this.#byEpoch.keys()) if (epoch + RETAINED_EPOCHS < sets[0]!.epoch) this.#byEpoch.delete(epoch)
   }
 
   clear(): void {

@@ -7,7 +7,7 @@ import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import type { Family } from '../families/family'
 
 /** Returns whether this node's clock has reached the given time. */
-export type HasCome = (time: number) => boolean
+export type IsTimeReached = (time: number) => boolean
 
 /** Returns the family that was in force when this block was proposed. */
 export function familyAt(tree: BlockTree, entry: BlockEntry): Family {
@@ -38,23 +38,23 @@ export class ForkChoice {
    * Returns the tip of the deepest valid branch on this block. Between equally deep branches, the
    * one with the better block at the fork wins.
    */
-  deepestOn(from: BlockEntry, hasCome: HasCome): BlockEntry {
-    const depths = this.#depthsOn(from, hasCome)
+  deepestOn(from: BlockEntry, isTimeReached: IsTimeReached): BlockEntry {
+    const depths = this.#depthsOn(from, isTimeReached)
     let head = from
     for (;;) {
-      const next = this.#validChildren(head, hasCome).sort((a, b) => depths.get(b.hash)! - depths.get(a.hash)! || this.bestFirst(a, b))[0]
+      const next = this.#validChildren(head, isTimeReached).sort((a, b) => depths.get(b.hash)! - depths.get(a.hash)! || this.bestFirst(a, b))[0]
       if (next === undefined) return head
       head = next
     }
   }
 
   /** Maps each block's hash to the length of the longest valid branch built on it. */
-  #depthsOn(from: BlockEntry, hasCome: HasCome): ReadonlyMap<string, number> {
+  #depthsOn(from: BlockEntry, isTimeReached: IsTimeReached): ReadonlyMap<string, number> {
     const newestFirst: BlockEntry[] = []
     for (const queue = [from]; queue.length > 0;) {
       const entry = queue.pop()!
       newestFirst.push(entry)
-      queue.push(...this.#validChildren(entry, hasCome))
+      queue.push(...this.#validChildren(entry, isTimeReached))
     }
     newestFirst.sort((a, b) => b.height - a.height)
     const depths = new Map<string, number>()
@@ -66,9 +66,9 @@ export class ForkChoice {
    * Returns the valid children whose time has been reached, best first. A chain built in advance
    * therefore takes effect only one block at a time (R10).
    */
-  #validChildren(parent: BlockEntry, hasCome: HasCome): BlockEntry[] {
+  #validChildren(parent: BlockEntry, isTimeReached: IsTimeReached): BlockEntry[] {
     return childrenOf(this.tree, parent)
-      .filter(entry => hasCome(countsFrom(entry, parent)) && this.tree.stateOf(entry) !== null)
+      .filter(entry => isTimeReached(countsFrom(entry, parent)) && this.tree.stateOf(entry) !== null)
       .sort(this.bestFirst)
   }
 }

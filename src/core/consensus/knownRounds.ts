@@ -3,7 +3,7 @@
  * validator sets that they are counted against, and which blocks are certified. All inputs have
  * already been verified. The rules that act on this knowledge are in rankedRounds.ts.
  */
-import { hexOf, toHex } from '../bytes'
+import { cachedHex, toHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -16,13 +16,13 @@ import { DecidedSets } from './decidedSets'
 import { ForkChoice } from './forkChoice'
 import { Leak } from './leak'
 import { PendingAnchor } from './pendingAnchor'
-import { RoundBook } from './roundBook'
+import { RoundIndex } from './roundBook'
 import type { RoundRecord } from './roundRecord'
-import { isTwin } from './twins'
+import { isEquivocation } from './twins'
 import type { VoteRow } from './voteGuard'
 
 export class KnownRounds {
-  protected readonly book = new RoundBook()
+  protected readonly records = new RoundIndex()
   protected readonly sets: DecidedSets
   protected readonly pendingAnchor = new PendingAnchor()
   protected readonly forks: ForkChoice
@@ -47,19 +47,19 @@ export class KnownRounds {
   }
 
   record(height: number): RoundRecord {
-    return this.book.at(height)
+    return this.records.at(height)
   }
 
   /** Like `record`, but does not create a missing record. */
   peek(height: number): RoundRecord | undefined {
-    return this.book.peek(height)
+    return this.records.peek(height)
   }
 
   /**
    * Requests a re-evaluation of the rules, for example after a body arrives or a vote record is
    * persisted.
    */
-  touch(): void {
+  markDirty(): void {
     this.dirty = true
   }
 
@@ -97,7 +97,7 @@ export class KnownRounds {
    */
   noteBlock(entry: BlockEntry): void {
     this.dirty = true
-    const rival = this.tree.madeBy(entry.header).find(other => isTwin(other, entry))
+    const rival = this.tree.proposedBy(entry.header).find(other => isEquivocation(other, entry))
     if (rival !== undefined) this.actions.push({ do: 'evidence', first: rival, second: entry })
   }
 
@@ -108,18 +108,18 @@ export class KnownRounds {
    */
   addVote(vote: Vote, now = 0): Failure | null {
     if (vote.height <= this.tree.final.height) return BELOW_FINAL
-    const hash = hexOf(vote.hash)
+    const hash = cachedHex(vote.hash)
     const set = this.#setFor(vote.height, hash)
     if (set === null) return UNKNOWN_SET
-    if (!set.weights.has(hexOf(vote.voter))) return NOT_A_MEMBER
+    if (!set.weights.has(cachedHex(vote.voter))) return NOT_A_MEMBER
     const record = this.record(vote.height)
     const counted = record.count(vote, set, this.tree, now)
     if (counted === 'duplicate') return DUPLICATE
     if (counted === 'too-many') return fail(counted)
-    if (counted !== null) this.keep(counted)
-    const lie = record.contradiction(vote)
-    if (lie !== null) {
-      this.actions.push({ do: 'voteEvidence', first: lie.first, second: lie.second })
+    if (counted !== null) this.recordCertificate(counted)
+    const conflict = record.contradiction(vote)
+    if (conflict !== null) {
+      this.actions.push({ do: 'voteEvidence', first: conflict.first, second: conflict.second })
       this.dirty = true
     }
     return null
@@ -135,12 +135,12 @@ export class KnownRounds {
     if (set === null) return UNKNOWN_SET
     const bad = checkCertificate(certificate, set)
     if (bad !== null) return bad
-    return this.keep(certificate) ? null : DUPLICATE
+    return this.recordCertificate(certificate) ? null : DUPLICATE
   }
 
-  protected keep(certificate: Certificate): boolean {
+  protected recordCertificate(certificate: Certificate): boolean {
     this.dirty = true
-    return this.record(certificate.height).keep(certificate)
+    return this.record(certificate.height).addCertificate(certificate)
   }
 
   /**
@@ -148,7 +148,7 @@ export class KnownRounds {
    * peers that are one block behind need it.
    */
   restoreCertificate(certificate: Certificate): void {
-    if (certificate.height === this.tree.final.height && toHex(certificate.hash) === this.tree.final.hash) this.keep(certificate)
+    if (certificate.height === this.tree.final.height && toHex(certificate.hash) === this.tree.final.hash) this.recordCertificate(certificate)
     else this.addCertificate(certificate)
   }
 
@@ -157,8 +157,8 @@ export class KnownRounds {
     this.dirty = true
     const record = this.record(row.height)
     if (row.kind === 'propose') record.proposedOn.add(row.parent)
-    else if (row.kind === 'notarise') record.promised.add(row.hash)
-    else record.finalisePromise = row.hash
+    else if (row.kind === 'notarise') record.ownNotarisations.add(row.hash)
+    else record.ownFinalisation = row.hash
     // A vote at a height with no decided set was cast during an inactivity leak, so the node had
     // already abandoned all lower rounds (R12).
     if (this.leak.after > 0 && row.kind !== 'propose' && this.sets.at(row.height) === null) this.leak.closeBelow(row.height)
@@ -197,7 +197,7 @@ export class KnownRounds {
    */
   readonly isWanted = (height: number, hash: string): boolean => {
     const record = this.peek(height)
-    return record !== undefined && (record.promised.has(hash) || record.proofOf(hash) !== null)
+    return record !== undefined && (record.ownNotarisations.has(hash) || record.proofOf(hash) !== null)
   }
 
   /**

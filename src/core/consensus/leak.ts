@@ -13,12 +13,12 @@ import type { ValidatorSet, WorldState } from '../state/worldState'
  * A leak starts at a block only when this many tentative blocks are built on it. By then every
  * connected node has received the block.
  */
-const LEAK_BURIAL = 2
+const LEAK_DEPTH_BLOCKS = 2
 /**
  * Tolerance for the height at which a leak starts. Nodes can disagree on it when one knows of more
  * final blocks than another, or when a certificate from before the stall arrives late.
  */
-const LEAK_SLACK = 8
+const LEAK_SLACK_HEIGHTS = 8
 
 export class Leak {
   /**
@@ -97,13 +97,13 @@ export class Leak {
    */
   #setOn(parent: BlockEntry): ValidatorSet | null {
     const { final } = this.tree
-    if (this.after === 0 || parent.height < final.height + this.after - LEAK_SLACK) return null
+    if (this.after === 0 || parent.height < final.height + this.after - LEAK_SLACK_HEIGHTS) return null
     const state = this.tree.stateOf(parent)
     if (state === null) return null
     const set = state.currentSet
     const last = final.state!.currentSet
-    const kept = [...set.weights.keys()].reduce((sum, member) => sum + (last.weights.get(member) ?? 0), 0)
-    const isEnough = state.knowsLeaving ? 2 * kept > last.total - leftWeight(state, last) : 3 * kept >= last.total
+    const retainedWeight = [...set.weights.keys()].reduce((sum, member) => sum + (last.weights.get(member) ?? 0), 0)
+    const isEnough = state.knowsLeaving ? 2 * retainedWeight > last.total - leftWeight(state, last) : 3 * retainedWeight >= last.total
     return isEnough ? set : null
   }
 
@@ -113,8 +113,8 @@ export class Leak {
    */
   heightUnder(head: BlockEntry): number | null {
     const { final } = this.tree
-    const times = Math.floor((head.height - LEAK_BURIAL - final.height) / this.after)
-    return times > 0 ? final.height + times * this.after : null
+    const periods = Math.floor((head.height - LEAK_DEPTH_BLOCKS - final.height) / this.after)
+    return periods > 0 ? final.height + periods * this.after : null
   }
 
   /**

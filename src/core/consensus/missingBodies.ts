@@ -17,7 +17,7 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
   for (const record of records) {
     if (record.height <= tree.final.height) continue
     const wanted = [...record.notarisations.keys(), ...(record.finalisation === null ? [] : [toHex(record.finalisation.hash)])]
-    if (record.height <= round) wanted.push(...forVote(tree, record))
+    if (record.height <= round) wanted.push(...bodiesNeededToVote(tree, record))
     for (const hash of wanted) if (tree.get(hash)?.transactions == null && !hashes.includes(hash)) hashes.push(hash)
   }
   return hashes
@@ -27,16 +27,16 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
  * In a compact family, only the top-ranked proposer sends its body unprompted. The other bodies are
  * fetched shortly before their vote time.
  */
-function forVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
+function bodiesNeededToVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
   const all = tree.at(height)
-  const sifted = siftedOf(all)
+  const scan = scanOf(all)
   const canWait = ({ header, parent }: BlockEntry): boolean => {
     const state = tree.get(parent)?.state
     return header.rank > 0 && state != null && tree.rules.familyOf(state).compact
   }
-  for (; sifted.count < all.length; sifted.count++) if (!canWait(all[sifted.count]!)) sifted.pressing.push(all[sifted.count]!)
+  for (; scan.count < all.length; scan.count++) if (!canWait(all[scan.count]!)) scan.urgent.push(all[scan.count]!)
   const hashes: string[] = []
-  for (const entry of wanted.size > 0 ? all : sifted.pressing)
+  for (const entry of wanted.size > 0 ? all : scan.urgent)
     if (entry.transactions === null && (wanted.has(entry.hash) || !canWait(entry))) hashes.push(entry.hash)
   return hashes
 }
@@ -46,4 +46,4 @@ function forVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
  * wait never becomes urgent later. The key is the tree's array for that height, which is appended
  * to in place and replaced when a block is removed.
  */
-const siftedOf = memo((_all: readonly BlockEntry[]) => ({ count: 0, pressing: [] as BlockEntry[] }))
+const scanOf = memo((_all: readonly BlockEntry[]) => ({ count: 0, urgent: [] as BlockEntry[] }))

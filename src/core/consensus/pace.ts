@@ -7,7 +7,7 @@
  * The maximum number of times that the slot grows by 50%. A 1.2 s slot then lasts 69 s, which
  * exceeds any network delay worth waiting for.
  */
-const MAX_SLOT_GROWTH = 10
+const MAX_SLOT_GROWTH_STEPS = 10
 
 /**
  * Returns the slot length (2Δ) for the current lag. Rounds that end without finality suggest that
@@ -19,7 +19,7 @@ const MAX_SLOT_GROWTH = 10
  */
 export function grownSlot(slotMs: number, lag: number): number {
   let grown = slotMs
-  for (let i = Math.min(MAX_SLOT_GROWTH, lag - 2); i > 0; i--) grown = Math.floor((grown * 3) / 2)
+  for (let i = Math.min(MAX_SLOT_GROWTH_STEPS, lag - 2); i > 0; i--) grown = Math.floor((grown * 3) / 2)
   return grown
 }
 

@@ -11,7 +11,7 @@ import type { ValidatorSet } from '../state/worldState'
 export interface Anchor {
   readonly validators: readonly ValidatorEntry[]
   /** Returns whether a block contains this checkpoint's transaction. */
-  readonly isIn: (entry: BlockEntry) => boolean
+  readonly isCarriedBy: (entry: BlockEntry) => boolean
 }
 
 export class PendingAnchor {
@@ -30,9 +30,9 @@ export class PendingAnchor {
    * (R15). Votes do not name their set, so this rule ensures that a node following the branch
    * learns of the checkpoint before it could count the votes against an old set.
    */
-  isOn(branch: () => readonly BlockEntry[]): boolean {
+  isOnBranch(branch: () => readonly BlockEntry[]): boolean {
     const anchor = this.#anchor
-    return anchor === null || branch().some(anchor.isIn)
+    return anchor === null || branch().some(anchor.isCarriedBy)
   }
 
   /**
@@ -40,7 +40,7 @@ export class PendingAnchor {
    * each of those in the block's state.
    */
   setsAfter(final: BlockEntry): readonly ValidatorSet[] {
-    if (this.#anchor?.isIn(final) === true) this.#anchor = null
+    if (this.#anchor?.isCarriedBy(final) === true) this.#anchor = null
     const { sets } = final.state!
     const anchor = this.#anchor
     return anchor === null ? sets : sets.map(({ epoch }) => validatorSet(epoch, anchor.validators))

@@ -7,10 +7,10 @@ import type { BlockEntry } from '../chain/blockTree'
 type Order = (a: BlockEntry, b: BlockEntry) => number
 
 export class RankedBlocks {
-  #from: readonly BlockEntry[] = []
+  #source: readonly BlockEntry[] = []
   #parents: readonly BlockEntry[] = []
   /** The number of blocks in `#source` that have already been processed. */
-  #taken = 0
+  #scanned = 0
   #entries: BlockEntry[] = []
 
   /**
@@ -18,15 +18,15 @@ export class RankedBlocks {
    * @param source The tree's array for the height, which is appended to in place and replaced when
    *   a block is removed.
    */
-  among(from: readonly BlockEntry[], parents: readonly BlockEntry[], order: Order): readonly BlockEntry[] {
-    if (this.#from !== from || this.#parents.length !== parents.length || this.#parents.some((parent, i) => parent !== parents[i])) {
-      this.#from = from
+  among(source: readonly BlockEntry[], parents: readonly BlockEntry[], order: Order): readonly BlockEntry[] {
+    if (this.#source !== source || this.#parents.length !== parents.length || this.#parents.some((parent, i) => parent !== parents[i])) {
+      this.#source = source
       this.#parents = parents
-      this.#taken = 0
+      this.#scanned = 0
       this.#entries = []
     }
-    for (; this.#taken < from.length; this.#taken++) {
-      const entry = from[this.#taken]!
+    for (; this.#scanned < source.length; this.#scanned++) {
+      const entry = source[this.#scanned]!
       if (parents.some(({ hash }) => hash === entry.parent)) insert(this.#entries, entry, order)
     }
     return this.#entries

@@ -22,7 +22,7 @@ const START = TEST_TIME + INTERVAL
  * A validator with its own block tree and vote store. The test controls what it receives and when
  * it evaluates the rules.
  */
-class Seat {
+class TestNode {
   readonly network: TestNetwork
   readonly rounds: RankedRounds
   readonly signer: Signer
@@ -48,7 +48,7 @@ class Seat {
    * Applies the rules until none fires, as a real node does. Writes to the store complete
    * immediately.
    */
-  look(now: number): ConsensusAction[] {
+  advance(now: number): ConsensusAction[] {
     const all: ConsensusAction[] = []
     for (;;) {
       const { actions, wakeAt } = this.rounds.advance(now)
@@ -65,7 +65,7 @@ class Seat {
     if (action.do === 'propose' && this.proposes) {
       const timestamp = this.network.rules.familyOf(action.parent.state!).timestamp(action.parent.state!, action.turn, now)
       const block = makeBlock(this.network, action.parent, { rank: action.turn.rank, timestamp })
-      this.learn(block, now)
+      this.receive(block, now)
       this.blocks.push(block)
     }
     if (action.do !== 'store') return
@@ -83,7 +83,7 @@ class Seat {
     this.rounds.addVote(vote)
   }
 
-  learn(block: BlockEntry, now = block.header.timestamp): BlockEntry {
+  receive(block: BlockEntry, now = block.header.timestamp): BlockEntry {
     if (block.height <= this.network.tree.final.height) return block
     const entry = addBlock(this.network.tree, block, now)
     this.rounds.noteBlock(entry)
@@ -91,14 +91,14 @@ class Seat {
   }
 
   /** Returns this validator's stored votes at a height, formatted as `kind:hash`. */
-  promises(height = 1): string[] {
+  storedVotes(height = 1): string[] {
     return this.rows.filter(row => row.height === height && row.kind !== 'propose').map(row => `${row.kind}:${row.hash}`)
   }
 }
 
 /** Creates one validator in a set of four, and a block of each rank at height 1. */
-function table(options: ConstructorParameters<typeof Seat>[2] = {}) {
-  const node = new Seat(0, 4, options)
+function setUpRound(options: ConstructorParameters<typeof TestNode>[2] = {}) {
+  const node = new TestNode(0, 4, options)
   const blocks = [0, 1, 2, 3].map(rank => makeBlock(node.network, node.network.tree.final, { rank }))
   const [r0, r1, r2, r3] = blocks as [BlockEntry, BlockEntry, BlockEntry, BlockEntry]
   return {
@@ -110,60 +110,60 @@ function table(options: ConstructorParameters<typeof Seat>[2] = {}) {
     certificate: (block: BlockEntry, kind = VOTE_NOTARISE) => certificateFor(node.network, node.network.signers.slice(1), block, kind)
   }
 }
-const did = (actions: ConsensusAction[], kind: ConsensusAction['do']) => actions.filter(action => action.do === kind)
+const actionsOfKind = (actions: ConsensusAction[], kind: ConsensusAction['do']) => actions.filter(action => action.do === kind)
 const notarise = (block: BlockEntry) => `notarise:${block.hash}`
 const finalise = (block: BlockEntry) => `finalise:${block.hash}`
 
 describe('a sole validator (R3)', () => {
   const alone = (schemaVersion: number) => {
     const rules = { schemaVersion, minCommittee: 9 }
-    const node = Array.from({ length: 8 }, (_, number) => new Seat(number, 8, rules)).find(({ rounds }) => rounds.isValidator(1))!
+    const node = Array.from({ length: 8 }, (_, number) => new TestNode(number, 8, rules)).find(({ rounds }) => rounds.isValidator(1))!
     expect(node.rounds.setAt(1)!.weights.size).toBe(1)
-    return { node, last: node.learn(makeBlock(node.network, node.network.tree.final, { rank: 7 })) }
+    return { node, last: node.receive(makeBlock(node.network, node.network.tree.final, { rank: 7 })) }
   }
 
   it('waits at most two slots for better-ranked proposers', () => {
     const { node, last } = alone(RULES_VERSION)
-    node.look(START + 2 * SLOT - 1)
-    expect(node.promises()).toEqual([])
+    node.advance(START + 2 * SLOT - 1)
+    expect(node.storedVotes()).toEqual([])
     expect(node.wakeAt).toBe(START + 2 * SLOT)
-    node.look(START + 2 * SLOT)
-    expect(node.promises()[0]).toBe(notarise(last))
+    node.advance(START + 2 * SLOT)
+    expect(node.storedVotes()[0]).toBe(notarise(last))
   })
 
   it('waits one slot per rank under older rule versions', () => {
     const { node, last } = alone(LONE_RULES - 1)
-    node.look(START + 7 * SLOT - 1)
-    expect(node.promises()).toEqual([])
-    node.look(START + 7 * SLOT)
-    expect(node.promises()[0]).toBe(notarise(last))
+    node.advance(START + 7 * SLOT - 1)
+    expect(node.storedVotes()).toEqual([])
+    node.advance(START + 7 * SLOT)
+    expect(node.storedVotes()[0]).toBe(notarise(last))
   })
 })
 
 describe('proposing (R2)', () => {
   it('proposes once, at the start of the round, one interval after the parent', () => {
-    const { node } = table()
-    expect(did(node.look(START - 1), 'propose')).toEqual([])
+    const { node } = setUpRound()
+    expect(actionsOfKind(node.advance(START - 1), 'propose')).toEqual([])
     expect(node.wakeAt).toBe(START)
-    expect(did(node.look(START), 'propose')).toMatchObject([{ tentative: false }])
-    expect(did(node.look(START + 1), 'propose'), 'once per parent').toEqual([])
+    expect(actionsOfKind(node.advance(START), 'propose')).toMatchObject([{ tentative: false }])
+    expect(actionsOfKind(node.advance(START + 1), 'propose'), 'once per parent').toEqual([])
   })
 
   it('starts a round late on a node that enters it late', () => {
-    const { node, r0, certificate } = table()
-    node.learn(r0)
+    const { node, r0, certificate } = setUpRound()
+    node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
     const late = START + 9000
-    node.look(late)
+    node.advance(late)
     expect(node.rounds.round).toBe(2)
     expect(node.rounds.startOf(node.network.tree.get(r0.hash)!)).toBe(late)
   })
 
   it('lets all four ranks propose at the start of the round', () => {
     for (let number = 0; number < 4; number++) {
-      const node = new Seat(number, 4)
-      expect(did(node.look(START - 1), 'propose')).toEqual([])
-      expect(did(node.look(START), 'propose')).toHaveLength(1)
+      const node = new TestNode(number, 4)
+      expect(actionsOfKind(node.advance(START - 1), 'propose')).toEqual([])
+      expect(actionsOfKind(node.advance(START), 'propose')).toHaveLength(1)
     }
   })
 
@@ -178,72 +178,72 @@ describe('proposing (R2)', () => {
 
 describe('notarising (R3)', () => {
   it('votes for the best rank at the start of the round and never for a worse one afterwards', () => {
-    const { node, r0, r1, r2, r3 } = table()
-    for (const block of [r3, r1, r0, r2]) node.learn(block)
-    node.look(START)
-    for (let slot = 0; slot < 5; slot++) node.look(START + slot * SLOT)
-    expect(node.promises()).toEqual([notarise(r0)])
+    const { node, r0, r1, r2, r3 } = setUpRound()
+    for (const block of [r3, r1, r0, r2]) node.receive(block)
+    node.advance(START)
+    for (let slot = 0; slot < 5; slot++) node.advance(START + slot * SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
   it('waits one slot per rank before it votes for a block', () => {
     for (const rank of [1, 2, 3] as const) {
-      const made = table()
+      const made = setUpRound()
       const block = [made.r0, made.r1, made.r2, made.r3][rank]!
-      made.node.learn(block)
-      made.node.look(START + rank * SLOT - 1)
-      expect(made.node.promises()).toEqual([])
+      made.node.receive(block)
+      made.node.advance(START + rank * SLOT - 1)
+      expect(made.node.storedVotes()).toEqual([])
       expect(made.node.wakeAt).toBe(START + rank * SLOT)
-      made.node.look(START + rank * SLOT)
-      expect(made.node.promises()).toEqual([notarise(block)])
+      made.node.advance(START + rank * SLOT)
+      expect(made.node.storedVotes()).toEqual([notarise(block)])
     }
   })
 
   it('votes for the best eligible block, and for a later arrival only if it has a better rank', () => {
-    const { node, r0, r1, r2, r3 } = table()
-    node.learn(r2)
-    node.learn(r1)
-    node.look(START + 2 * SLOT)
-    expect(node.promises()).toEqual([notarise(r1)])
-    node.learn(r0)
-    node.learn(r3)
-    node.look(START + 3 * SLOT)
-    expect(node.promises()).toEqual([notarise(r1), notarise(r0)])
+    const { node, r0, r1, r2, r3 } = setUpRound()
+    node.receive(r2)
+    node.receive(r1)
+    node.advance(START + 2 * SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r1)])
+    node.receive(r0)
+    node.receive(r3)
+    node.advance(START + 3 * SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r1), notarise(r0)])
   })
 
   it('skips an invalid block and votes for the next rank', () => {
-    const { node, r0, r1 } = table()
+    const { node, r0, r1 } = setUpRound()
     const header = { ...r0.header, stateRoot: new Uint8Array(32) }
-    node.learn({ ...r0, header, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
-    node.learn(r1)
-    node.look(START + SLOT)
-    expect(node.promises()).toEqual([notarise(r1)])
+    node.receive({ ...r0, header, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
+    node.receive(r1)
+    node.advance(START + SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r1)])
   })
 
   it('does not vote for a block until its body arrives', () => {
-    const { node, r0 } = table()
+    const { node, r0 } = setUpRound()
     const added = node.network.tree.add(r0.hashBytes, r0.header, r0.signature, null, START)
     expect(added.ok).toBe(true)
-    node.look(START)
-    expect(node.promises()).toEqual([])
+    node.advance(START)
+    expect(node.storedVotes()).toEqual([])
     expect(node.rounds.missingBodies()).toEqual([r0.hash])
-    node.rounds.touch()
+    node.rounds.markDirty()
     node.network.tree.add(r0.hashBytes, r0.header, r0.signature, r0.transactions, START)
-    node.look(START)
-    expect(node.promises()).toEqual([notarise(r0)])
+    node.advance(START)
+    expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
   it('reports and disqualifies an equivocating proposer, and does not vote for its second block', () => {
-    const { node, r0, r1 } = table()
-    const twin = makeBlock(node.network, node.network.tree.final, { rank: 0, timestamp: START + INTERVAL })
-    node.learn(r0)
-    node.look(START)
-    node.learn(twin)
-    node.learn(r1)
-    const actions = node.look(START + 5 * SLOT)
-    expect(did(actions, 'evidence')).toMatchObject([{ first: { hash: r0.hash }, second: { hash: twin.hash } }])
-    expect(node.promises()).not.toContain(notarise(twin))
+    const { node, r0, r1 } = setUpRound()
+    const equivocation = makeBlock(node.network, node.network.tree.final, { rank: 0, timestamp: START + INTERVAL })
+    node.receive(r0)
+    node.advance(START)
+    node.receive(equivocation)
+    node.receive(r1)
+    const actions = node.advance(START + 5 * SLOT)
+    expect(actionsOfKind(actions, 'evidence')).toMatchObject([{ first: { hash: r0.hash }, second: { hash: equivocation.hash } }])
+    expect(node.storedVotes()).not.toContain(notarise(equivocation))
     expect(node.rounds.record(1).disqualified.size).toBe(1)
-    expect(node.promises(), 'the next rank gets a vote').toEqual([notarise(r0), notarise(r1)])
+    expect(node.storedVotes(), 'the next rank gets a vote').toEqual([notarise(r0), notarise(r1)])
   })
 })
 
@@ -255,132 +255,132 @@ describe('taste, the per-agent vote delay (R8)', () => {
   })
 
   it('delays the vote for a block by the given number of slots', () => {
-    const { node, r0 } = table(dislike(0, 3))
-    node.learn(r0)
-    node.look(START + 3 * SLOT - 1)
-    expect(node.promises()).toEqual([])
-    node.look(START + 3 * SLOT)
-    expect(node.promises()).toEqual([notarise(r0)])
+    const { node, r0 } = setUpRound(dislike(0, 3))
+    node.receive(r0)
+    node.advance(START + 3 * SLOT - 1)
+    expect(node.storedVotes()).toEqual([])
+    node.advance(START + 3 * SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
   it('still prefers a better-ranked block once its delay has passed', () => {
-    const { node, r0, r1 } = table(dislike(0, 2))
-    node.learn(r0)
-    node.learn(r1)
-    node.look(START + 2 * SLOT)
-    expect(node.promises()).toEqual([notarise(r0)])
+    const { node, r0, r1 } = setUpRound(dislike(0, 2))
+    node.receive(r0)
+    node.receive(r1)
+    node.advance(START + 2 * SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
   it('votes for a worse rank during the delay and for the better block afterwards', () => {
-    const { node, r0, r1 } = table(dislike(0, 2))
-    node.learn(r0)
-    node.learn(r1)
-    node.look(START + SLOT)
-    node.look(START + 2 * SLOT)
-    expect(node.promises()).toEqual([notarise(r1), notarise(r0)])
+    const { node, r0, r1 } = setUpRound(dislike(0, 2))
+    node.receive(r0)
+    node.receive(r1)
+    node.advance(START + SLOT)
+    node.advance(START + 2 * SLOT)
+    expect(node.storedVotes()).toEqual([notarise(r1), notarise(r0)])
   })
 
   it('never causes a vote for an invalid block', () => {
-    const { node, r0 } = table({ taste: () => 0 })
-    node.learn({ ...r0, header: { ...r0.header, rank: 1 }, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
-    node.look(START + 20 * SLOT)
-    expect(node.promises()).toEqual([])
+    const { node, r0 } = setUpRound({ taste: () => 0 })
+    node.receive({ ...r0, header: { ...r0.header, rank: 1 }, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
+    node.advance(START + 20 * SLOT)
+    expect(node.storedVotes()).toEqual([])
   })
 })
 
 describe('ending a round (R4, R5)', () => {
   it('enters the next round as soon as a quorum has notarised a block', () => {
-    const { node, r0 } = table()
-    node.learn(r0)
-    node.look(START)
+    const { node, r0 } = setUpRound()
+    node.receive(r0)
+    node.advance(START)
     for (const signer of node.network.signers.slice(1, 3)) expect(node.rounds.addVote(voteFor(node.network, signer, r0))).toBeNull()
-    const actions = node.look(START + 30)
-    expect(did(actions, 'notarised')).toHaveLength(1)
+    const actions = node.advance(START + 30)
+    expect(actionsOfKind(actions, 'notarised')).toHaveLength(1)
     expect(node.rounds.round).toBe(2)
     expect(node.rounds.record(2).enteredAt).toBe(START + 30)
   })
 
   it('stays in the round with two votes out of four, however often one is repeated', () => {
-    const { node, r0 } = table()
-    node.learn(r0)
-    node.look(START)
+    const { node, r0 } = setUpRound()
+    node.receive(r0)
+    node.advance(START)
     const vote = voteFor(node.network, node.network.signers[1]!, r0)
     expect(node.rounds.addVote(vote)).toBeNull()
     for (let i = 0; i < 10; i++) expect(node.rounds.addVote(vote)).toMatchObject({ code: 'duplicate' })
-    node.look(START + 50 * SLOT)
+    node.advance(START + 50 * SLOT)
     expect(node.rounds.round).toBe(1)
     expect(node.rounds.weights(node.network.tree.get(r0.hash)!)).toEqual({ notarised: 2, finalised: 0, total: 4 })
   })
 
   it('finalises the winner if it notarised no other block', () => {
-    const { node, r0, certificate } = table()
-    node.learn(r0)
-    node.look(START)
+    const { node, r0, certificate } = setUpRound()
+    node.receive(r0)
+    node.advance(START)
     node.rounds.addCertificate(certificate(r0))
-    node.look(START)
-    expect(node.promises()).toEqual([notarise(r0), finalise(r0)])
+    node.advance(START)
+    expect(node.storedVotes()).toEqual([notarise(r0), finalise(r0)])
   })
 
   it('finalises the winner if it notarised no block at all', () => {
-    const { node, r0, certificate } = table()
-    node.learn(r0)
+    const { node, r0, certificate } = setUpRound()
+    node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
-    node.look(START - 500)
-    expect(node.promises()).toEqual([finalise(r0)])
+    node.advance(START - 500)
+    expect(node.storedVotes()).toEqual([finalise(r0)])
   })
 
   it('does not finalise if it notarised another block, even before a restart', () => {
-    const first = table()
-    first.node.learn(first.r1)
-    first.node.look(START + SLOT)
-    first.node.learn(first.r0)
+    const first = setUpRound()
+    first.node.receive(first.r1)
+    first.node.advance(START + SLOT)
+    first.node.receive(first.r0)
     first.node.rounds.addCertificate(first.certificate(first.r0))
-    first.node.look(START + SLOT)
-    expect(first.node.promises()).toEqual([notarise(first.r1)])
+    first.node.advance(START + SLOT)
+    expect(first.node.storedVotes()).toEqual([notarise(first.r1)])
 
-    const restarted = table()
+    const restarted = setUpRound()
     restarted.node.rounds.restore({ kind: 'notarise', height: 1, hash: restarted.r1.hash, parent: restarted.r1.parent })
-    restarted.node.learn(restarted.r0)
+    restarted.node.receive(restarted.r0)
     restarted.node.rounds.addCertificate(restarted.certificate(restarted.r0))
-    restarted.node.look(START)
-    expect(restarted.node.promises()).toEqual([])
+    restarted.node.advance(START)
+    expect(restarted.node.storedVotes()).toEqual([])
   })
 
   it('never notarises at a height after leaving the round or voting to finalise', () => {
-    const { node, r0, r1, certificate } = table()
-    node.learn(r1)
+    const { node, r0, r1, certificate } = setUpRound()
+    node.receive(r1)
     node.rounds.addCertificate(certificate(r1))
-    node.look(START)
-    node.learn(r0)
-    node.look(START + 50 * SLOT)
-    expect(node.promises()).toEqual([finalise(r1)])
+    node.advance(START)
+    node.receive(r0)
+    node.advance(START + 50 * SLOT)
+    expect(node.storedVotes()).toEqual([finalise(r1)])
 
-    const restarted = table()
+    const restarted = setUpRound()
     restarted.node.rounds.restore({ kind: 'finalise', height: 1, hash: restarted.r1.hash, parent: restarted.r1.parent })
-    restarted.node.learn(restarted.r0)
-    restarted.node.look(START + 5 * SLOT)
-    expect(restarted.node.promises()).toEqual([])
+    restarted.node.receive(restarted.r0)
+    restarted.node.advance(START + 5 * SLOT)
+    expect(restarted.node.storedVotes()).toEqual([])
   })
 
   it('stays in the round and requests the body when a certified block is missing', () => {
-    const { node, r0, certificate } = table()
+    const { node, r0, certificate } = setUpRound()
     expect(node.rounds.addCertificate(certificate(r0))).toBeNull()
-    node.look(START)
+    node.advance(START)
     expect(node.rounds.round).toBe(1)
     expect(node.rounds.missingBodies()).toEqual([r0.hash])
-    node.learn(r0)
-    node.look(START)
+    node.receive(r0)
+    node.advance(START)
     expect(node.rounds.round).toBe(2)
   })
 
   it('finalises a block and its ancestors on a quorum of finalisations', () => {
-    const { node, r0, certificate } = table()
-    node.learn(r0)
+    const { node, r0, certificate } = setUpRound()
+    node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
-    node.look(START)
-    const child = node.learn(makeBlock(node.network, node.network.tree.get(r0.hash)!))
+    node.advance(START)
+    const child = node.receive(makeBlock(node.network, node.network.tree.get(r0.hash)!))
     node.rounds.addCertificate(certificate(child, VOTE_FINALISE))
-    const finals = did(node.look(START + INTERVAL), 'finalised')
+    const finals = actionsOfKind(node.advance(START + INTERVAL), 'finalised')
     expect(finals).toMatchObject([{ entry: { hash: child.hash }, finals: [{ hash: r0.hash }, { hash: child.hash }] }])
     expect(node.network.tree.final.hash).toBe(child.hash)
     expect(node.rounds.round).toBe(3)
@@ -389,15 +389,15 @@ describe('ending a round (R4, R5)', () => {
 
 describe('validator set of a height (R9)', () => {
   it('rejects votes and certificates for non-members, unknown epochs, low weight and final heights', () => {
-    const { node, r0, certificate } = table()
+    const { node, r0, certificate } = setUpRound()
     const far = { height: 17, hashBytes: new Uint8Array(32) }
     expect(node.rounds.addVote(voteFor(node.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
     expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, far))).toMatchObject({ code: 'unknown-set' })
     expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers, far))).toMatchObject({ code: 'unknown-set' })
     expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers.slice(0, 2), r0))).toMatchObject({ code: 'certificate-weight' })
-    node.learn(r0)
+    node.receive(r0)
     node.rounds.addCertificate(certificate(r0, VOTE_FINALISE))
-    node.look(START)
+    node.advance(START)
     expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, r0))).toMatchObject({ code: 'below-final' })
     expect(node.rounds.addCertificate(certificate(r0))).toMatchObject({ code: 'below-final' })
   })
@@ -405,13 +405,13 @@ describe('validator set of a height (R9)', () => {
 
 describe('block timestamps (R10)', () => {
   it('votes for a future-dated block only once it is at most one slot ahead', () => {
-    const { node } = table()
+    const { node } = setUpRound()
     const future = makeBlock(node.network, node.network.tree.final, { rank: 0, timestamp: TEST_TIME + 20_000 })
-    node.learn(future)
-    node.look(TEST_TIME + 20_000 - SLOT - 1)
-    expect(node.promises()).toEqual([])
-    node.look(TEST_TIME + 20_000 - SLOT)
-    expect(node.promises()).toEqual([notarise(future)])
+    node.receive(future)
+    node.advance(TEST_TIME + 20_000 - SLOT - 1)
+    expect(node.storedVotes()).toEqual([])
+    node.advance(TEST_TIME + 20_000 - SLOT)
+    expect(node.storedVotes()).toEqual([notarise(future)])
   })
 })
 
@@ -419,18 +419,18 @@ describe('block timestamps (R10)', () => {
  * Creates validators that exchange messages instantly. Those listed in `mute` neither send nor
  * receive.
  */
-function sit(size: number, { mute = [] as number[], parameters = {} } = {}) {
-  const nodes = Array.from({ length: size }, (_, number) => new Seat(number, size, { ...parameters, proposes: true }))
-  const awake = nodes.filter(node => !mute.includes(node.number))
-  const sent = new Map(awake.map(node => [node, { blocks: 0, votes: 0 }]))
+function createCluster(size: number, { mute = [] as number[], parameters = {} } = {}) {
+  const nodes = Array.from({ length: size }, (_, number) => new TestNode(number, size, { ...parameters, proposes: true }))
+  const online = nodes.filter(node => !mute.includes(node.number))
+  const sent = new Map(online.map(node => [node, { blocks: 0, votes: 0 }]))
   const exchange = (now: number) => {
     for (let quiet = false; !quiet;) {
       quiet = true
-      for (const node of awake) node.look(now)
-      for (const node of awake) {
+      for (const node of online) node.advance(now)
+      for (const node of online) {
         const at = sent.get(node)!
-        for (const block of node.blocks.slice(at.blocks)) for (const other of awake) if (other !== node) other.learn(block, now)
-        for (const vote of node.votes.slice(at.votes)) for (const other of awake) if (other !== node) other.rounds.addVote(vote)
+        for (const block of node.blocks.slice(at.blocks)) for (const other of online) if (other !== node) other.receive(block, now)
+        for (const vote of node.votes.slice(at.votes)) for (const other of online) if (other !== node) other.rounds.addVote(vote)
         if (at.blocks < node.blocks.length || at.votes < node.votes.length) quiet = false
         sent.set(node, { blocks: node.blocks.length, votes: node.votes.length })
       }
@@ -440,14 +440,14 @@ function sit(size: number, { mute = [] as number[], parameters = {} } = {}) {
   const run = (until: number) => {
     for (let now = TEST_TIME; now <= TEST_TIME + until; now += 100) exchange(now)
   }
-  return { nodes, awake, run }
+  return { nodes, clearSleep: online, run }
 }
 
 /**
  * Returns a node's final block hashes by height, and fails if it finalised two blocks at one height
  * (S1).
  */
-function finalsOf(node: Seat): string[] {
+function finalsOf(node: TestNode): string[] {
   const finals: string[] = []
   for (const action of node.actions) {
     if (action.do !== 'finalised') continue
@@ -461,7 +461,7 @@ function finalsOf(node: Seat): string[] {
 
 describe('a cluster of validators', () => {
   it('finalises one block per interval with a single validator (R11)', () => {
-    const { nodes, run } = sit(1)
+    const { nodes, run } = createCluster(1)
     run(20_000)
     expect(finalsOf(nodes[0]!)).toHaveLength(10)
     expect(nodes[0]!.network.tree.final.height).toBe(10)
@@ -472,19 +472,19 @@ describe('a cluster of validators', () => {
     ['three validators', 3],
     ['five validators', 5]
   ])('finalises the top-ranked block when %s all propose', (_, size) => {
-    const { nodes, run } = sit(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
+    const { nodes, run } = createCluster(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
     run(20_000)
     const finals = finalsOf(nodes[0]!)
     expect(finals.length).toBeGreaterThanOrEqual(9)
     for (const node of nodes) {
       expect(finalsOf(node), 'all nodes finalise the same blocks').toEqual(finals)
-      expect(did(node.actions, 'propose').length, 'every node proposes').toBeGreaterThanOrEqual(9)
+      expect(actionsOfKind(node.actions, 'propose').length, 'every node proposes').toBeGreaterThanOrEqual(9)
     }
     for (const [i, hash] of finals.entries()) expect(nodes[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
   })
 
   it('lets only the senior of two members vote below minCommittee, while the other follows', () => {
-    const { nodes, run } = sit(2, { parameters: { heartbeatTtl: 1000 } })
+    const { nodes, run } = createCluster(2, { parameters: { heartbeatTtl: 1000 } })
     run(12_000)
     expect(finalsOf(nodes[0]!).length).toBeGreaterThanOrEqual(5)
     expect(finalsOf(nodes[1]!)).toEqual(finalsOf(nodes[0]!))
@@ -492,24 +492,24 @@ describe('a cluster of validators', () => {
   })
 
   it.each([0, 1, 2, 3])('keeps finalising when validator %i of four is offline', silent => {
-    const { awake, run } = sit(4, { mute: [silent], parameters: { heartbeatTtl: 1000 } })
+    const { clearSleep: online, run } = createCluster(4, { mute: [silent], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
-    const finals = finalsOf(awake[0]!)
+    const finals = finalsOf(online[0]!)
     expect(finals.length).toBeGreaterThanOrEqual(8)
-    for (const node of awake) expect(finalsOf(node)).toEqual(finals)
+    for (const node of online) expect(finalsOf(node)).toEqual(finals)
   })
 
   it('notarises nothing and grows a tentative chain when two of four validators are offline', () => {
-    const { awake, run } = sit(4, { mute: [2, 3], parameters: { heartbeatTtl: 1000 } })
+    const { clearSleep: online, run } = createCluster(4, { mute: [2, 3], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
-    for (const node of awake) {
-      expect(did(node.actions, 'notarised')).toEqual([])
+    for (const node of online) {
+      expect(actionsOfKind(node.actions, 'notarised')).toEqual([])
       expect(node.network.tree.final.height).toBe(0)
       const tentative = node.actions.filter(action => action.do === 'propose' && action.tentative)
       expect(tentative.length).toBeGreaterThan(3)
       expect(node.rounds.head(TEST_TIME + 40_000).height).toBeGreaterThan(3)
       expect(node.rounds.stalledSince(TEST_TIME + 40_000)).toBe(START + TENTATIVE_AFTER_SLOTS * SLOT)
     }
-    expect(awake[0]!.rounds.head(TEST_TIME + 40_000).hash, 'both nodes choose the same head').toBe(awake[1]!.rounds.head(TEST_TIME + 40_000).hash)
+    expect(online[0]!.rounds.head(TEST_TIME + 40_000).hash, 'both nodes choose the same head').toBe(online[1]!.rounds.head(TEST_TIME + 40_000).hash)
   })
 })

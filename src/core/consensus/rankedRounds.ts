@@ -30,9 +30,9 @@
  * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
  * (recovery).
  */
-import { hexOf } from '../bytes'
+import { cachedHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { HEIGHT_WINDOW, KEPT_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
+import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
 import type { Certificate, Header, ValidatorEntry } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
@@ -41,10 +41,10 @@ import { childrenOf, countsFrom, familyAt } from './forkChoice'
 import { KnownRounds } from './knownRounds'
 import { missingBodies } from './missingBodies'
 import { fadedTaste, grownSlot } from './pace'
-import { silences } from './rest'
-import type { Rest } from './rest'
+import { forbidsVoteAt } from './rest'
+import type { AbstentionRange } from './rest'
 import type { RoundRecord } from './roundRecord'
-import { disqualify, disqualifyTwins, hasPromisedTwin, isDisqualified } from './twins'
+import { disqualify, disqualifyEquivocators, hasVotedForEquivocation, isDisqualified } from './twins'
 import { epochOf } from './validatorSet'
 import type { VoteRow } from './voteGuard'
 
@@ -54,13 +54,13 @@ export type { ConsensusAction } from './consensusAction'
  * After a partition heals, a proposer defers to better-ranked existing blocks for one slot plus one
  * per rank. This caps the per-rank part of that wait.
  */
-const MAX_COURTESY_SLOTS = 7
+const MAX_DEFERRAL_SLOTS = 7
 
 /**
  * A sole validator waits at most this many slots for better-ranked proposers. In a larger set, all
  * validators must wait for every rank, or they would vote for different blocks.
  */
-const SLOTS_ALONE = 2
+const MAX_SOLO_WAIT_SLOTS = 2
 
 /**
  * A round without a certificate after this many slots is stalled, and the node starts to build a
@@ -103,8 +103,8 @@ export class RankedRounds extends KnownRounds {
   #round = 0
   #wakeAt = Infinity
   /** The node neither votes nor proposes before this time (ms). */
-  #listensUntil = 0
-  #rest: Rest | null = null
+  #passiveUntil = 0
+  #abstention: AbstentionRange | null = null
 
   constructor(tree: BlockTree, options: RankedRoundsOptions, now: number) {
     super(tree, options.self)
@@ -136,7 +136,7 @@ export class RankedRounds extends KnownRounds {
   /**
    * Networks on older rule versions run without R15 and R16 until their authority upgrades them.
    */
-  get #knowsLeaving(): boolean {
+  get #hasLeavingRules(): boolean {
     return this.tree.final.state!.knowsLeaving
   }
 
@@ -158,23 +158,23 @@ export class RankedRounds extends KnownRounds {
    * checked that it descends from this node's final block.
    * @param isCarriedBy Returns whether a block contains the checkpoint's transaction.
    */
-  anchor(entry: BlockEntry, validators: readonly ValidatorEntry[], isIn: (entry: BlockEntry) => boolean, now: number): void {
+  anchor(entry: BlockEntry, validators: readonly ValidatorEntry[], isCarriedBy: (entry: BlockEntry) => boolean, now: number): void {
     this.dirty = true
     if (entry.height > this.tree.final.height) {
       // A node that is catching up may have missed earlier checkpoints and counted these votes
       // against sets that were replaced.
-      if (this.#knowsLeaving) for (const record of this.book.open()) if (record.height <= entry.height) record.forgetVotes()
+      if (this.#hasLeavingRules) for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
     }
-    this.pendingAnchor.take({ validators, isIn })
+    this.pendingAnchor.take({ validators, isCarriedBy })
     this.learnSets(entry)
-    if (this.#rest !== null && entry.height >= this.#rest.until) this.#endRest(this.#rest)
+    if (this.#abstention !== null && entry.height >= this.#abstention.until) this.#endAbstention(this.#abstention)
     // Votes counted against the old set at later heights are void. This node's own votes still bind
     // it, so it sends them again.
-    for (const record of this.book.open()) {
+    for (const record of this.records.open()) {
       if (record.height <= entry.height) continue
       record.forgetVotes()
-      if (this.isValidator(record.height)) this.#sayAgain(record)
+      if (this.isValidator(record.height)) this.#resendVotes(record)
     }
     this.#enter(entry.height + 1, now)
   }
@@ -190,23 +190,23 @@ export class RankedRounds extends KnownRounds {
     this.dirty = true
     this.pendingAnchor.drop()
     this.actions = []
-    this.book.dropUpTo(final.height)
+    this.records.dropUpTo(final.height)
     this.sets.clear()
     this.learnSets(final)
     this.#enter(final.height + 1, now)
-    if (certificate !== null) this.keep(certificate)
+    if (certificate !== null) this.recordCertificate(certificate)
   }
 
   // ------------------------------------------------------------------------------- R13: abstention
 
   /** This node's current abstention, or null if it has none. */
-  get rest(): Rest | null {
-    return this.#rest
+  get abstention(): AbstentionRange | null {
+    return this.#abstention
   }
 
   /** @param abstention The abstention as persisted, or null if it has ended. */
-  restFrom(rest: Rest | null): void {
-    this.#rest = rest
+  setAbstention(abstention: AbstentionRange | null): void {
+    this.#abstention = abstention
     this.dirty = true
   }
 
@@ -215,13 +215,13 @@ export class RankedRounds extends KnownRounds {
    * never shortened.
    * @param until A recovery checkpoint at or above this height ends the abstention.
    */
-  beginRest(until: number): Rest {
+  beginAbstention(until: number): AbstentionRange {
     const { genesis } = this.tree.rules
-    const old = silences(this.#rest, this.#round, genesis) ? this.#rest : null
-    const from = old !== null && silences(old, this.#round + 1, genesis) ? old.from : this.#firstUnsigned()
-    const rest = { from, until: Math.max(until, old?.until ?? 0) }
-    this.restFrom(rest)
-    return rest
+    const old = forbidsVoteAt(this.#abstention, this.#round, genesis) ? this.#abstention : null
+    const from = old !== null && forbidsVoteAt(old, this.#round + 1, genesis) ? old.from : this.#firstUnsigned()
+    const abstention = { from, until: Math.max(until, old?.until ?? 0) }
+    this.setAbstention(abstention)
+    return abstention
   }
 
   /**
@@ -230,20 +230,20 @@ export class RankedRounds extends KnownRounds {
    */
   #firstUnsigned(): number {
     let height = this.#round
-    for (const record of this.book.open()) {
-      if (record.finalisePromise !== null) height = Math.max(height, record.height + 1)
-      else if (record.promised.size > 0) height = Math.max(height, record.height)
+    for (const record of this.records.open()) {
+      if (record.ownFinalisation !== null) height = Math.max(height, record.height + 1)
+      else if (record.ownNotarisations.size > 0) height = Math.max(height, record.height)
     }
     return height
   }
 
-  #endRest(rest: Rest): void {
-    this.#rest = null
-    this.actions.push({ do: 'restEnded', rest })
+  #endAbstention(abstention: AbstentionRange): void {
+    this.#abstention = null
+    this.actions.push({ do: 'restEnded', abstention })
   }
 
   #mayVote(height: number): boolean {
-    return this.isValidator(height) && !this.leak.hasClosed(height) && !silences(this.#rest, height, this.tree.rules.genesis)
+    return this.isValidator(height) && !this.leak.hasClosed(height) && !forbidsVoteAt(this.#abstention, height, this.tree.rules.genesis)
   }
 
   // ------------------------------------------------------------------------------- rule evaluation
@@ -252,9 +252,9 @@ export class RankedRounds extends KnownRounds {
    * Until this time, the node only follows finality and neither votes nor proposes. This lets a
    * returning node catch up with its peers first.
    */
-  listenUntil(time: number): void {
-    if (this.#listensUntil === time) return
-    this.#listensUntil = time
+  stayPassiveUntil(time: number): void {
+    if (this.#passiveUntil === time) return
+    this.#passiveUntil = time
     this.dirty = true
   }
 
@@ -284,9 +284,9 @@ export class RankedRounds extends KnownRounds {
     this.dirty = false
     this.#wakeAt = Infinity
     this.#finaliseKnown()
-    const speaks = this.#hasCome(this.#listensUntil, now)
-    this.#enterNewest(now, speaks)
-    if (speaks) this.#takePart(now)
+    const isActive = this.#isTimeReached(this.#passiveUntil, now)
+    this.#enterNewest(now, isActive)
+    if (isActive) this.#takePart(now)
     const actions = this.actions
     this.actions = []
     // Performing the actions may enable further rules.
@@ -300,11 +300,11 @@ export class RankedRounds extends KnownRounds {
     this.#notarise(now)
     this.#wantBodies(now)
     this.#proposeTentatively(now)
-    this.#leakOut(now)
+    this.#startLeak(now)
   }
 
   /** Returns whether `time` has been reached. If not, schedules a re-evaluation for that time. */
-  #hasCome(time: number, now: number): boolean {
+  #isTimeReached(time: number, now: number): boolean {
     if (time <= now) return true
     this.#wakeAt = Math.min(this.#wakeAt, time)
     return false
@@ -361,21 +361,21 @@ export class RankedRounds extends KnownRounds {
     const clock = this.clockOn(parent)
     const family = this.#familyOn(parent)
     const ranked = this.#votesByArrival(family) ? clock.start + this.#arrivalRank(entry) * clock.slotMs : family.voteTime(parent.state!, entry.header, clock)
-    const time = Math.min(ranked, this.#patienceOn(parent, clock))
+    const time = Math.min(ranked, this.#soloDeadline(parent, clock))
     // The taste delay runs from when the block was first seen, so blocks that waited through a
     // stall do not delay the recovery again.
-    const tasted = Math.min(time, entry.seenAt) + this.tasteOf(entry) * clock.slotMs
-    return Math.max(time, tasted, countsFrom(entry, parent))
+    const delayed = Math.min(time, entry.seenAt) + this.tasteOf(entry) * clock.slotMs
+    return Math.max(time, delayed, countsFrom(entry, parent))
   }
 
   /**
    * Returns the time at which a sole validator stops waiting for better ranks, or Infinity if no
    * such limit applies. After a break, twenty better-ranked proposers may have left.
    */
-  #patienceOn(parent: BlockEntry, { start, slotMs }: RoundClock): number {
+  #soloDeadline(parent: BlockEntry, { start, slotMs }: RoundClock): number {
     const height = parent.height + 1
     const isAlone = this.isValidator(height) && this.setAt(height)?.weights.size === 1
-    return isAlone && parent.state!.waitsForFew ? start + SLOTS_ALONE * slotMs : Infinity
+    return isAlone && parent.state!.limitsLoneWait ? start + MAX_SOLO_WAIT_SLOTS * slotMs : Infinity
   }
 
   /** Returns the number of slots by which this node delays its vote for a block (R8). */
@@ -410,9 +410,9 @@ export class RankedRounds extends KnownRounds {
    * Clears the cached turns of the current round, because this node's new proof of space may change
    * them.
    */
-  proved(): void {
+  noteSpaceProof(): void {
     this.record(this.#round).turns.clear()
-    this.touch()
+    this.markDirty()
   }
 
   /**
@@ -434,7 +434,7 @@ export class RankedRounds extends KnownRounds {
     const parent = this.notarisedAt(this.#round - 1)[0]
     if (parent === undefined || this.#hasProposed(this.record(this.#round), parent)) return
     const turn = this.turnOn(parent)
-    if (turn === null || !this.#hasCome(this.#proposalTime(parent, turn, now), now)) return
+    if (turn === null || !this.#isTimeReached(this.#proposalTime(parent, turn, now), now)) return
     this.#useTurn(parent, turn, false, now)
   }
 
@@ -447,7 +447,7 @@ export class RankedRounds extends KnownRounds {
   #hasProposed({ proposedOn }: RoundRecord, parent: BlockEntry): boolean {
     if (proposedOn.has(parent.hash)) return true
     return (
-      this.#knowsLeaving &&
+      this.#hasLeavingRules &&
       [...proposedOn].some(hash => {
         const other = this.tree.get(hash)
         return other !== undefined && this.isNotarised(other)
@@ -466,9 +466,9 @@ export class RankedRounds extends KnownRounds {
     const clock = this.clockOn(parent)
     const isLeftOver = ({ header, seenAt }: BlockEntry): boolean => header.rank < turn.rank && seenAt < enteredAt
     const hasBetter = childrenOf(this.tree, parent).some(entry => isLeftOver(entry) && this.tree.stateOf(entry) !== null)
-    const courtesy = hasBetter ? Math.min(turn.rank, MAX_COURTESY_SLOTS) + 1 : 0
-    const time = Math.min(this.#familyOn(parent).proposalTime(parent.state!, turn, this.#self, clock), this.#patienceOn(parent, clock))
-    return Math.max(time + courtesy * clock.slotMs, this.#afterRivals(parent, turn, clock))
+    const deferralSlots = hasBetter ? Math.min(turn.rank, MAX_DEFERRAL_SLOTS) + 1 : 0
+    const time = Math.min(this.#familyOn(parent).proposalTime(parent.state!, turn, this.#self, clock), this.#soloDeadline(parent, clock))
+    return Math.max(time + deferralSlots * clock.slotMs, this.#afterRivals(parent, turn, clock))
   }
 
   /**
@@ -487,7 +487,7 @@ export class RankedRounds extends KnownRounds {
    * only once (R6).
    */
   #useTurn(parent: BlockEntry, turn: Turn, tentative: boolean, now: number): void {
-    if (!this.#hasCome(this.#proposeFrom(parent, turn, tentative, now), now)) return
+    if (!this.#isTimeReached(this.#proposeFrom(parent, turn, tentative, now), now)) return
     this.record(parent.height + 1).proposedOn.add(parent.hash)
     this.actions.push({ do: 'propose', parent, turn, tentative })
   }
@@ -500,21 +500,21 @@ export class RankedRounds extends KnownRounds {
    */
   #notarise(now: number): void {
     const record = this.record(this.#round)
-    if (record.left || record.finalisePromise !== null || !this.#mayVote(this.#round)) return
-    if (this.disqualifies) disqualifyTwins(this.tree, record)
+    if (record.left || record.ownFinalisation !== null || !this.#mayVote(this.#round)) return
+    if (this.disqualifies) disqualifyEquivocators(this.tree, record)
     let best: BlockEntry | null = null
     for (const entry of this.#ranked(record)) {
       if (best !== null && this.compare(best, entry) < 0 && !this.#votesByArrival(familyAt(this.tree, entry))) break
       if (entry.invalid !== null || entry.transactions === null || isDisqualified(record, entry) || !this.followsAnchor(entry)) continue
-      if (!this.#hasCome(this.timeOf(entry, this.tree.get(entry.parent)!), now)) continue
+      if (!this.#isTimeReached(this.timeOf(entry, this.tree.get(entry.parent)!), now)) continue
       if (this.tree.stateOf(entry) === null) continue
-      if (hasPromisedTwin(this.tree, record, entry)) {
+      if (hasVotedForEquivocation(this.tree, record, entry)) {
         if (this.disqualifies) disqualify(record, entry)
         continue
       }
       best = entry
-      if (record.promised.has(entry.hash)) continue
-      record.promised.add(entry.hash)
+      if (record.ownNotarisations.has(entry.hash)) continue
+      record.ownNotarisations.add(entry.hash)
       this.#store('notarise', entry)
     }
   }
@@ -538,7 +538,7 @@ export class RankedRounds extends KnownRounds {
     for (const entry of this.#ranked(record)) {
       if (entry.invalid !== null || isDisqualified(record, entry)) continue
       // A block dated far in the future must not hold up the blocks ranked after it.
-      if (!this.#hasCome(this.#wantedAt(entry, this.tree.get(entry.parent)!), now)) continue
+      if (!this.#isTimeReached(this.#wantedAt(entry, this.tree.get(entry.parent)!), now)) continue
       if (entry.transactions === null) record.wanted.add(entry.hash)
       else if (this.followsAnchor(entry)) return
     }
@@ -556,10 +556,10 @@ export class RankedRounds extends KnownRounds {
     this.actions.push({ do: 'store', row: { kind, height: entry.height, hash: entry.hash, parent: entry.parent }, entry })
   }
 
-  #sayAgain({ height, promised, finalisePromise }: RoundRecord): void {
+  #resendVotes({ height, ownNotarisations, ownFinalisation }: RoundRecord): void {
     for (const entry of this.tree.at(height)) {
-      if (promised.has(entry.hash)) this.#store('notarise', entry)
-      if (finalisePromise === entry.hash) this.#store('finalise', entry)
+      if (ownNotarisations.has(entry.hash)) this.#store('notarise', entry)
+      if (ownFinalisation === entry.hash) this.#store('finalise', entry)
     }
   }
 
@@ -570,12 +570,12 @@ export class RankedRounds extends KnownRounds {
    * earlier rounds (R4).
    * @param isActive Whether this node may vote. If not, only finality ends a round.
    */
-  #enterNewest(now: number, speaks: boolean): void {
+  #enterNewest(now: number, isActive: boolean): void {
     let newest = Math.max(this.tree.final.height, this.#round - 1)
-    if (speaks) for (const { height } of this.book.open()) if (height > newest && this.notarisedAt(height).length > 0) newest = height
+    if (isActive) for (const { height } of this.records.open()) if (height > newest && this.notarisedAt(height).length > 0) newest = height
     // Start within the retention window, because a jump over many final heights discards the older
     // records.
-    for (let height = Math.max(this.#round, this.tree.final.height - KEPT_FINAL_BLOCKS); height <= newest; height++) this.#leave(this.record(height))
+    for (let height = Math.max(this.#round, this.tree.final.height - RETAINED_FINAL_BLOCKS); height <= newest; height++) this.#leave(this.record(height))
     if (newest >= this.#round) this.#enter(newest + 1, now)
   }
 
@@ -601,21 +601,21 @@ export class RankedRounds extends KnownRounds {
   #finalise(record: RoundRecord, winner: BlockEntry): void {
     const { height } = record
     if (height <= this.tree.final.height || !this.#mayVote(height)) return
-    if (record.finalisePromise !== null || !this.mayFinalise(record, winner.hash) || !this.followsAnchor(winner)) return
-    record.finalisePromise = winner.hash
+    if (record.ownFinalisation !== null || !this.mayFinalise(record, winner.hash) || !this.followsAnchor(winner)) return
+    record.ownFinalisation = winner.hash
     this.#store('finalise', winner)
   }
 
   /** Both persisted notarisations and those still being written count. */
   protected mayFinalise(record: RoundRecord, winner: string): boolean {
-    return [...record.promised].every(hash => hash === winner)
+    return [...record.ownNotarisations].every(hash => hash === winner)
   }
 
   /**
    * After a recovery checkpoint, a validator votes only for blocks whose branch carries it (R15).
    */
   protected followsAnchor(entry: BlockEntry): boolean {
-    return !this.#knowsLeaving || this.pendingAnchor.isOn(() => this.tree.path(this.tree.final, entry))
+    return !this.#hasLeavingRules || this.pendingAnchor.isOnBranch(() => this.tree.path(this.tree.final, entry))
   }
 
   /**
@@ -623,9 +623,9 @@ export class RankedRounds extends KnownRounds {
    * (R5).
    */
   #finaliseKnown(): void {
-    const known = [...this.book.open()].filter(({ finalisation, height }) => finalisation !== null && height > this.tree.final.height)
+    const known = [...this.records.open()].filter(({ finalisation, height }) => finalisation !== null && height > this.tree.final.height)
     for (const { finalisation } of known.sort((a, b) => b.height - a.height)) {
-      const entry = this.tree.get(hexOf(finalisation!.hash))
+      const entry = this.tree.get(cachedHex(finalisation!.hash))
       if (entry === undefined || this.tree.stateOf(entry) === null) continue
       this.#makeFinal(entry, finalisation)
       return
@@ -637,7 +637,7 @@ export class RankedRounds extends KnownRounds {
     for (const final of finals) this.learnSets(final)
     this.actions.push({ do: 'finalised', entry, certificate, finals, stale })
     this.leak.endBelow(entry.height)
-    this.book.close(entry.height)
+    this.records.close(entry.height)
   }
 
   // -------------------------------------------------------------------------------- stalled rounds
@@ -649,8 +649,8 @@ export class RankedRounds extends KnownRounds {
   stalledSince(now: number): number | null {
     const parent = this.notarisedAt(this.#round - 1)[0]
     if (parent === undefined) return null
-    const since = this.startOf(parent) + (TENTATIVE_AFTER_SLOTS + this.#familyOn(parent).patienceSlots) * this.#slotOn(parent)
-    return this.#hasCome(since, now) ? since : null
+    const since = this.startOf(parent) + (TENTATIVE_AFTER_SLOTS + this.#familyOn(parent).graceSlots) * this.#slotOn(parent)
+    return this.#isTimeReached(since, now) ? since : null
   }
 
   /**
@@ -659,7 +659,7 @@ export class RankedRounds extends KnownRounds {
    */
   head(now: number): BlockEntry {
     const notarised = this.notarisedAt(this.#round - 1)[0] ?? this.tree.final
-    return this.stalledSince(now) === null ? notarised : this.forks.deepestOn(notarised, time => this.#hasCome(time, now))
+    return this.stalledSince(now) === null ? notarised : this.forks.deepestOn(notarised, time => this.#isTimeReached(time, now))
   }
 
   /**
@@ -671,8 +671,8 @@ export class RankedRounds extends KnownRounds {
     if (stalled === null) return
     const parent = this.head(now)
     const height = parent.height + 1
-    const longest = this.leak.after > 0 ? HEIGHT_WINDOW : MAX_TENTATIVE_HEIGHTS
-    if (height === this.#round || height > this.tree.final.height + longest || this.record(height).proposedOn.has(parent.hash)) return
+    const maxDepth = this.leak.after > 0 ? HEIGHT_WINDOW : MAX_TENTATIVE_HEIGHTS
+    if (height === this.#round || height > this.tree.final.height + maxDepth || this.record(height).proposedOn.has(parent.hash)) return
     // No node has entered this round, so its turns are timed from when this node could first have
     // built the block. Turns that passed while the node was offline are not caught up, because the
     // parent may have only just arrived.
@@ -680,7 +680,7 @@ export class RankedRounds extends KnownRounds {
     const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)
     const turn = family.turnOf(parent.state!, this.#self, clock)
-    if (turn === null || !this.#hasCome(family.proposalTime(parent.state!, turn, this.#self, clock), now)) return
+    if (turn === null || !this.#isTimeReached(family.proposalTime(parent.state!, turn, this.#self, clock), now)) return
     this.#useTurn(parent, turn, true, now)
   }
 
@@ -689,7 +689,7 @@ export class RankedRounds extends KnownRounds {
    * not expected back (R12). The node permanently abandons all rounds up to the leak height, and
    * the members active on the branch vote in the next round.
    */
-  #leakOut(now: number): void {
+  #startLeak(now: number): void {
     if (this.leak.after === 0 || this.stalledSince(now) === null) return
     const height = this.leak.heightUnder(this.head(now))
     if (height === null || height < this.#round || this.#finalElsewhere(height)) return
@@ -703,6 +703,6 @@ export class RankedRounds extends KnownRounds {
    * Returns the hashes of blocks whose body is missing and that are certified or needed for voting.
    */
   missingBodies(): string[] {
-    return missingBodies(this.tree, this.book.open(), this.#round)
+    return missingBodies(this.tree, this.records.open(), this.#round)
   }
 }

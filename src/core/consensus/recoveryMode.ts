@@ -1,5 +1,5 @@
 /** Defines how much of a validator set must abstain before the authority may replace it (R14). */
-import { isNobody } from '../genesis'
+import { isZeroKey } from '../genesis'
 import type { Genesis } from '../schema'
 import { LEAVING_RULES } from '../state/version'
 import { MEMBERSHIP_OPEN } from './validatorSet'
@@ -14,7 +14,7 @@ export type RecoveryMode = (typeof RECOVERY_MODES)[number]
  * @param limit the operator's choice, which can only make the mode stricter
  */
 export function recoveryModeOf({ authority, membership }: Genesis, rulesVersion: number, limit: RecoveryMode = 'crash-safe'): RecoveryMode {
-  if (isNobody(authority) || rulesVersion < LEAVING_RULES) return 'none'
+  if (isZeroKey(authority) || rulesVersion < LEAVING_RULES) return 'none'
   return limit === 'crash-safe' && membership !== MEMBERSHIP_OPEN ? 'proven' : limit
 }
 

@@ -4,12 +4,12 @@
  * expires.
  */
 import type { Genesis } from '../schema'
-import { restOfText, textOfRest } from './restRow'
-import type { Rest } from './restRow'
+import { decodeAbstention, encodeAbstention } from './restRow'
+import type { AbstentionRange } from './restRow'
 import { lastVoteHeight } from './validatorSet'
 import type { VoteRow } from './voteGuard'
 
-export type { Rest } from './restRow'
+export type { AbstentionRange } from './restRow'
 
 /**
  * The `until` value of a validator that leaves. No checkpoint ends such an abstention; only a
@@ -21,8 +21,8 @@ export const GOODBYE = 0xffff_ffff
  * Returns whether the abstention covers this height. It expires after `lastVoteHeight`, because the
  * sets above that height were decided after it began.
  */
-export function restsAt(rest: Rest | null, height: number, genesis: Genesis): boolean {
-  return rest !== null && height >= rest.from && height <= lastVoteHeight(rest.from, genesis)
+export function abstainsAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
+  return abstention !== null && height >= abstention.from && height <= lastVoteHeight(abstention.from, genesis)
 }
 
 /**
@@ -30,8 +30,8 @@ export function restsAt(rest: Rest | null, height: number, genesis: Genesis): bo
  * `abstainsAt`, this includes heights below `from`. A restart can put the validator there, and the
  * authority may still rely on an earlier abstention that this one replaced.
  */
-export function silences(rest: Rest | null, height: number, genesis: Genesis): boolean {
-  return rest !== null && height <= lastVoteHeight(rest.from, genesis)
+export function forbidsVoteAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
+  return abstention !== null && height <= lastVoteHeight(abstention.from, genesis)
 }
 
 // -------------------------------------------------------------------------------- persistence (R6)
@@ -41,19 +41,19 @@ export function silences(rest: Rest | null, height: number, genesis: Genesis): b
  * covers, so advancing finality cannot prune it while it still applies. An `until` of 0 records
  * that the abstention has ended.
  */
-export function rowOfRest(rest: Rest, serial: number, genesis: Pick<Genesis, 'epochLength' | 'lookahead'>): VoteRow {
-  return { kind: 'rest', height: lastVoteHeight(rest.from, genesis), hash: textOfRest(rest, serial), parent: NO_PARENT }
+export function abstentionToRow(abstention: AbstentionRange, serial: number, genesis: Pick<Genesis, 'epochLength' | 'lookahead'>): VoteRow {
+  return { kind: 'rest', height: lastVoteHeight(abstention.from, genesis), hash: encodeAbstention(abstention, serial), parent: NO_PARENT }
 }
 
 /**
  * Returns the newest stored abstention and its serial number. The abstention is null if there is
  * none or it has ended.
  */
-export function restOfRows(rows: readonly VoteRow[]): { rest: Rest | null; serial: number } {
-  let newest = { rest: null as Rest | null, serial: 0 }
+export function abstentionFromRows(rows: readonly VoteRow[]): { abstention: AbstentionRange | null; serial: number } {
+  let newest = { rest: null as AbstentionRange | null, serial: 0 }
   for (const { kind, hash } of rows) {
     if (kind !== 'rest') continue
-    const { from, until, serial } = restOfText(hash)
+    const { from, until, serial } = decodeAbstention(hash)
     if (serial > newest.serial) newest = { rest: until === 0 ? null : { from, until }, serial }
   }
   return newest

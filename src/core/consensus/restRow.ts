@@ -1,6 +1,6 @@
 /** Encodes an abstention (R13) into the block hash field of a vote record. */
 
-export interface Rest {
+export interface AbstentionRange {
   /** The first height that the abstention covers. */
   readonly from: number
   /** A recovery checkpoint at or above this height ends the abstention. */
@@ -8,21 +8,21 @@ export interface Rest {
 }
 
 /** The widths, in hex digits, of each encoded number and of the hash field that holds them. */
-const DIGITS = 8
+const FIELD_DIGITS = 8
 const HASH_DIGITS = 64
 
 /**
  * Encodes an abstention as 64 hex digits. An `until` of 0 means that it has ended.
  * @param serial Orders the stored abstentions. The highest one is current.
  */
-export function textOfRest({ from, until }: Rest, serial: number): string {
+export function encodeAbstention({ from, until }: AbstentionRange, serial: number): string {
   return [from, until, serial]
-    .map(value => value.toString(16).padStart(DIGITS, '0'))
+    .map(value => value.toString(16).padStart(FIELD_DIGITS, '0'))
     .join('')
     .padEnd(HASH_DIGITS, '0')
 }
 
-export function restOfText(text: string): Rest & { serial: number } {
-  const word = (place: number): number => Number.parseInt(text.slice(place * DIGITS, (place + 1) * DIGITS), 16)
-  return { from: word(0), until: word(1), serial: word(2) }
+export function decodeAbstention(text: string): AbstentionRange & { serial: number } {
+  const field = (index: number): number => Number.parseInt(text.slice(index * FIELD_DIGITS, (index + 1) * FIELD_DIGITS), 16)
+  return { from: field(0), until: field(1), serial: field(2) }
 }

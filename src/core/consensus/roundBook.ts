@@ -1,8 +1,8 @@
 /** Holds a node's round records, indexed by height. */
-import { KEPT_FINAL_BLOCKS } from '../limits'
+import { RETAINED_FINAL_BLOCKS } from '../limits'
 import { RoundRecord } from './roundRecord'
 
-export class RoundBook {
+export class RoundIndex {
   /**
    * The records of heights that were not final at the last evaluation of the rules. The rules
    * iterate only over these.
@@ -39,7 +39,7 @@ export class RoundBook {
       this.#open.delete(height)
       this.#past.set(height, record)
     }
-    for (const height of this.#past.keys()) if (height < final - KEPT_FINAL_BLOCKS) this.#past.delete(height)
+    for (const height of this.#past.keys()) if (height < final - RETAINED_FINAL_BLOCKS) this.#past.delete(height)
   }
 
   /**

@@ -2,7 +2,7 @@
  * Records the votes, the certificates and this node's own signatures at one height. The rules that
  * use this data are in rankedRounds.ts.
  */
-import { equalBytes, hexOf, toHex } from '../bytes'
+import { equalBytes, cachedHex, toHex } from '../bytes'
 import { MAX_PROPOSALS_PER_HEIGHT } from '../limits'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { BlockTree } from '../chain/blockTree'
@@ -39,9 +39,9 @@ export class RoundRecord {
    * The hashes that this node has committed to notarise. They bind it even while the vote record is
    * still being written (R5).
    */
-  readonly promised = new Set<string>()
+  readonly ownNotarisations = new Set<string>()
   /** The hash that this node has committed to finalise. */
-  finalisePromise: string | null = null
+  ownFinalisation: string | null = null
   /**
    * Blocks whose body must be fetched, because their vote time is near and no better block is
    * available (see `Family.compact`).
@@ -53,7 +53,7 @@ export class RoundRecord {
   readonly turns = new Map<string, Turn | null>()
   readonly ranked = new RankedBlocks()
   /** Voters whose conflicting votes have already been reported. */
-  readonly #exposed = new Set<string>()
+  readonly #reportedVoters = new Set<string>()
   /**
    * The block hash of the first vote, and whether any vote named another block. Conflicting votes
    * are possible only in that case.
@@ -76,15 +76,15 @@ export class RoundRecord {
    */
   count(vote: Vote, set: ValidatorSet, tree: Pick<BlockTree, 'get'>, now: number): Certificate | null | 'duplicate' | 'too-many' {
     const votes = vote.kind === VOTE_NOTARISE ? this.notarise : this.finalise
-    const hash = hexOf(vote.hash)
-    const voter = hexOf(vote.voter)
+    const hash = cachedHex(vote.hash)
+    const voter = cachedHex(vote.voter)
     let ballot = votes.get(hash)
     if (ballot?.has(voter)) return 'duplicate'
     if (ballot === undefined) {
       // The limit is per voter. A limit on all hashes together would let Byzantine voters crowd out
       // the hash that the honest ones vote for.
       const bound = tree.get(hash) === undefined ? MAX_HASHES_PER_VOTER : MAX_PROPOSALS_PER_HEIGHT
-      if (hashesOf(votes, voter) >= bound) return 'too-many'
+      if (countHashesVotedBy(votes, voter) >= bound) return 'too-many'
       votes.set(hash, (ballot = new Ballot(set, now)))
       if ((this.#firstHash ??= hash) !== hash) this.#isContested = true
     }
@@ -95,8 +95,8 @@ export class RoundRecord {
   }
 
   /** @returns False if an equivalent certificate is already recorded. */
-  keep(certificate: Certificate): boolean {
-    const hash = hexOf(certificate.hash)
+  addCertificate(certificate: Certificate): boolean {
+    const hash = cachedHex(certificate.hash)
     if (certificate.kind === VOTE_FINALISE ? this.finalisation !== null : this.notarisations.has(hash)) return false
     if (certificate.kind === VOTE_FINALISE) this.finalisation = certificate
     else this.notarisations.set(hash, certificate)
@@ -107,7 +107,7 @@ export class RoundRecord {
   proofOf(hash: string): Certificate | null {
     const notarisation = this.notarisations.get(hash)
     if (notarisation !== undefined) return notarisation
-    return this.finalisation !== null && hexOf(this.finalisation.hash) === hash ? this.finalisation : null
+    return this.finalisation !== null && cachedHex(this.finalisation.hash) === hash ? this.finalisation : null
   }
 
   /**
@@ -117,13 +117,13 @@ export class RoundRecord {
    */
   contradiction(vote: Vote): { first: Vote; second: Vote } | null {
     if (!this.#isContested || this.finalise.size === 0) return null
-    const voter = hexOf(vote.voter)
-    if (this.#exposed.has(voter)) return null
+    const voter = cachedHex(vote.voter)
+    if (this.#reportedVoters.has(voter)) return null
     const first = voteOf(this.finalise, voter, null)
     if (first === null) return null
     const second = voteOf(this.finalise, voter, first) ?? voteOf(this.notarise, voter, first)
     if (second === null) return null
-    this.#exposed.add(voter)
+    this.#reportedVoters.add(voter)
     return second.kind === VOTE_FINALISE && toHex(first.hash) > toHex(second.hash) ? { first: second, second: first } : { first, second }
   }
 
@@ -148,7 +148,7 @@ export class RoundRecord {
   }
 }
 
-const hashesOf = (votes: Votes, voter: string): number => [...votes.values()].filter(others => others.has(voter)).length
+const countHashesVotedBy = (votes: Votes, voter: string): number => [...votes.values()].filter(others => others.has(voter)).length
 
 /**
  * Returns a vote by this voter for a different block than `other`, or for any block if `other` is

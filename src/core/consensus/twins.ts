@@ -6,19 +6,19 @@ import { equalBytes, toHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import type { RoundRecord } from './roundRecord'
 
-export function isTwin(a: BlockEntry, b: BlockEntry): boolean {
+export function isEquivocation(a: BlockEntry, b: BlockEntry): boolean {
   return a !== b && equalBytes(a.header.proposer, b.header.proposer) && a.parent === b.parent && a.hash !== b.hash
 }
 
 export function disqualify(record: RoundRecord, entry: BlockEntry): void {
-  record.disqualified.add(placeOf(entry))
+  record.disqualified.add(proposalKey(entry))
 }
 
 export function isDisqualified(record: RoundRecord, entry: BlockEntry): boolean {
-  return record.disqualified.size > 0 && record.disqualified.has(placeOf(entry))
+  return record.disqualified.size > 0 && record.disqualified.has(proposalKey(entry))
 }
 
-function placeOf(entry: BlockEntry): string {
+function proposalKey(entry: BlockEntry): string {
   return `${entry.parent}/${toHex(entry.header.proposer)}`
 }
 
@@ -26,10 +26,10 @@ function placeOf(entry: BlockEntry): string {
  * Returns whether this node has committed to notarise a different block by the same proposer on the
  * same parent.
  */
-export function hasPromisedTwin(tree: BlockTree, record: RoundRecord, entry: BlockEntry): boolean {
-  for (const hash of record.promised) {
+export function hasVotedForEquivocation(tree: BlockTree, record: RoundRecord, entry: BlockEntry): boolean {
+  for (const hash of record.ownNotarisations) {
     const other = tree.get(hash)
-    if (other !== undefined && isTwin(other, entry)) return true
+    if (other !== undefined && isEquivocation(other, entry)) return true
   }
   return false
 }
@@ -38,10 +38,10 @@ export function hasPromisedTwin(tree: BlockTree, record: RoundRecord, entry: Blo
  * Disqualifies each proposer that this node voted for and that has since produced a second block.
  * This runs before voting, so the result does not depend on which block is examined first.
  */
-export function disqualifyTwins(tree: BlockTree, record: RoundRecord): void {
-  for (const hash of record.promised) {
+export function disqualifyEquivocators(tree: BlockTree, record: RoundRecord): void {
+  for (const hash of record.ownNotarisations) {
     const voted = tree.get(hash)
     if (voted?.transactions == null) continue
-    if (tree.madeBy(voted.header).some(entry => isTwin(entry, voted) && entry.invalid === null && entry.transactions !== null)) disqualify(record, voted)
+    if (tree.proposedBy(voted.header).some(entry => isEquivocation(entry, voted) && entry.invalid === null && entry.transactions !== null)) disqualify(record, voted)
   }
 }

@@ -8,7 +8,7 @@ import { TIERS } from '../state/stake'
 import { isAlive } from '../state/worldState'
 import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../testing/network'
 import {
-  committee,
+  selectCommittee,
   epochOf,
   isLastOfEpoch,
   LEAVES_PER_WEIGHT,
@@ -16,7 +16,7 @@ import {
   MEMBERSHIP_OPEN,
   MEMBERSHIP_SPACE,
   MEMBERSHIP_STAKE,
-  STAKE_AGE
+  STAKE_MATURITY_BLOCKS
 } from './validatorSet'
 import { agentRecord } from '../testing/agents'
 
@@ -24,7 +24,7 @@ const agent = (number: number, change: Partial<AgentRecord> = {}): AgentRecord =
 const rules = { minCommittee: 4, membership: MEMBERSHIP_OPEN }
 const TTL = 16
 const alive = (agents: AgentRecord[], height: number) => agents.filter(each => isAlive(each, height, TTL))
-const numbers = (agents: AgentRecord[], height = 1, limits = rules) => committee(alive(agents, height), [], height, limits).map(seat => seat.publicKey[0])
+const numbers = (agents: AgentRecord[], height = 1, limits = rules) => selectCommittee(alive(agents, height), [], height, limits).map(member => member.publicKey[0])
 
 describe('epochs', () => {
   it('assigns heights 1 to E to epoch 0 and heights E + 1 to 2E to epoch 1', () => {
@@ -50,18 +50,18 @@ describe('selectCommittee', () => {
 
   it('keeps the previous set below minCommittee as long as one of its members is present', () => {
     const agents = [1, 2, 3, 4].map(number => agent(number, { registeredAt: number }))
-    const seats = (here: number[], last: number[]) =>
-      committee(
-        agents.filter(({ publicKey }) => here.includes(publicKey[0]!)),
+    const members = (present: number[], last: number[]) =>
+      selectCommittee(
+        agents.filter(({ publicKey }) => present.includes(publicKey[0]!)),
         [],
         9,
         rules,
         last.map(number => ({ publicKey: agent(number).publicKey, weight: 1 }))
       ).map(({ publicKey }) => publicKey[0])
-    expect(seats([1, 2, 3], [1, 2, 3, 4]), 'the senior member does not become the sole validator').toEqual([1, 2, 3, 4])
-    expect(seats([1, 2, 3], [2]), 'the senior member does not replace a present validator').toEqual([2])
-    expect(seats([2, 3], [1]), 'the senior member takes over when no validator is present').toEqual([2])
-    expect(seats([1, 2, 3, 4], [2])).toEqual([1, 2, 3, 4])
+    expect(members([1, 2, 3], [1, 2, 3, 4]), 'the senior member does not become the sole validator').toEqual([1, 2, 3, 4])
+    expect(members([1, 2, 3], [2]), 'the senior member does not replace a present validator').toEqual([2])
+    expect(members([2, 3], [1]), 'the senior member takes over when no validator is present').toEqual([2])
+    expect(members([1, 2, 3, 4], [2])).toEqual([1, 2, 3, 4])
   })
 
   it('selects the same members in the same order regardless of registry order', () => {
@@ -93,16 +93,16 @@ describe('selectCommittee', () => {
     const agents = Array.from({ length: MAX_VALIDATORS + 40 }, (_, i) =>
       agent(i, { publicKey: new Uint8Array(32).fill(i & 255).fill(i >> 8, 0, 1), registeredAt: 1000 - i })
     )
-    const seats = committee(agents, [], 1, rules)
-    expect(seats).toHaveLength(MAX_VALIDATORS)
-    expect(toHex(seats[0]!.publicKey)).toBe(toHex(agents.at(-1)!.publicKey))
-    expect(seats.every(seat => seat.weight === 1)).toBe(true)
+    const members = selectCommittee(agents, [], 1, rules)
+    expect(members).toHaveLength(MAX_VALIDATORS)
+    expect(toHex(members[0]!.publicKey)).toBe(toHex(agents.at(-1)!.publicKey))
+    expect(members.every(member => member.weight === 1)).toBe(true)
   })
 })
 
 /** Returns the selected members as `[agent number, weight]` pairs, in set order. */
 const weights = (agents: AgentRecord[], plots: Plot[], height: number, membership: number) =>
-  committee(
+  selectCommittee(
     agents.filter(each => isAlive(each, height, 10_000)),
     plots,
     height,
@@ -146,8 +146,8 @@ describe('voting weight by registered space', () => {
 
   it('counts a plot 16 blocks after its registration, and a genesis plot immediately', () => {
     const plots = [plot(1, 64), plot(2, 64, 5)]
-    expect(bySpace(plots, 4 + STAKE_AGE)).toEqual([[1, 1]])
-    expect(bySpace(plots, 5 + STAKE_AGE)).toEqual([
+    expect(bySpace(plots, 4 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
+    expect(bySpace(plots, 5 + STAKE_MATURITY_BLOCKS)).toEqual([
       [1, 1],
       [2, 1]
     ])
@@ -178,8 +178,8 @@ describe('voting weight by stake', () => {
 
   it('counts a deposit 16 blocks after its last change', () => {
     const agents = [agent(1, { deposit: BRONZE }), agent(2, { deposit: BRONZE, depositedAt: 7 })]
-    expect(byStake(agents, 6 + STAKE_AGE)).toEqual([[1, 1]])
-    expect(byStake(agents, 7 + STAKE_AGE)).toEqual([
+    expect(byStake(agents, 6 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
+    expect(byStake(agents, 7 + STAKE_MATURITY_BLOCKS)).toEqual([
       [1, 1],
       [2, 1]
     ])

@@ -26,7 +26,7 @@ export const MEMBERSHIP_SPACE = 4
 export const MEMBERSHIPS: readonly number[] = [MEMBERSHIP_OPEN, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, MEMBERSHIP_SPACE]
 
 /** The number of blocks before a new deposit or plot adds voting weight. */
-export const STAKE_AGE = 16
+export const STAKE_MATURITY_BLOCKS = 16
 /** The number of registered plot leaves that give one unit of voting weight. */
 export const LEAVES_PER_WEIGHT = 64
 /**
@@ -70,15 +70,15 @@ function bySeniority(a: AgentRecord, b: AgentRecord): number {
  * Returns whether a deposit or plot is old enough to count at `height`. Those from genesis always
  * are.
  */
-export function isRipe(since: number, height: number): boolean {
-  return since === 0 || since + STAKE_AGE <= height
+export function hasMatured(since: number, height: number): boolean {
+  return since === 0 || since + STAKE_MATURITY_BLOCKS <= height
 }
 
 /** Returns the voting weight of each owner's mature plots, by public key (hex). */
 function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<string, number> {
   const leaves = new Map<string, number>()
   for (const plot of plots) {
-    if (isRipe(plot.registeredAt, height)) leaves.set(toHex(plot.owner), (leaves.get(toHex(plot.owner)) ?? 0) + plot.leaves)
+    if (hasMatured(plot.registeredAt, height)) leaves.set(toHex(plot.owner), (leaves.get(toHex(plot.owner)) ?? 0) + plot.leaves)
   }
   return new Map([...leaves].map(([owner, count]) => [owner, Math.floor(count / LEAVES_PER_WEIGHT)]))
 }
@@ -87,8 +87,8 @@ function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<strin
  * Returns a function that gives an agent's voting weight under the membership mode. A weight of 0
  * means no vote.
  */
-function weigher(space: Space, height: number, membership: number): (agent: AgentRecord) => number {
-  if (membership === MEMBERSHIP_STAKE) return agent => (isRipe(agent.depositedAt, height) ? votingPower(agent.deposit) : 0)
+function weightFunction(space: Space, height: number, membership: number): (agent: AgentRecord) => number {
+  if (membership === MEMBERSHIP_STAKE) return agent => (hasMatured(agent.depositedAt, height) ? votingPower(agent.deposit) : 0)
   if (membership !== MEMBERSHIP_SPACE) return () => 1
   if (isProved(space)) {
     const { proved } = space
@@ -104,8 +104,8 @@ function weigher(space: Space, height: number, membership: number): (agent: Agen
  * live.
  * @param height The height of the block whose registry is being read.
  */
-export function weighted(agents: readonly AgentRecord[], space: Space, height: number, membership: number): { agent: AgentRecord; weight: number }[] {
-  const weightOf = weigher(space, height, membership)
+export function agentsWithWeight(agents: readonly AgentRecord[], space: Space, height: number, membership: number): { agent: AgentRecord; weight: number }[] {
+  const weightOf = weightFunction(space, height, membership)
   const members = agents.map(agent => ({ agent, weight: weightOf(agent) })).filter(({ weight }) => weight > 0)
   if (membership !== MEMBERSHIP_SPACE || isProved(space)) return members
   const median = members.map(({ weight }) => weight).sort((a, b) => a - b)[Math.floor((members.length - 1) / 2)] ?? 0
@@ -123,8 +123,8 @@ export function weighted(agents: readonly AgentRecord[], space: Space, height: n
  *   result is empty only if no present agent has weight, in which case the caller reuses the old
  *   set.
  */
-export function committee(
-  here: readonly AgentRecord[],
+export function selectCommittee(
+  present: readonly AgentRecord[],
   space: Space,
   height: number,
   rules: CommitteeRules,
@@ -132,9 +132,9 @@ export function committee(
 ): readonly ValidatorEntry[] {
   // Sort proved space by size, so that small early plots cannot keep large ones out of a full set.
   const isBySize = rules.membership === MEMBERSHIP_SPACE && isProved(space)
-  const alive = weighted(here, space, height, rules.membership).sort((a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent))
-  const seats = alive.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-  if (seats.length >= rules.minCommittee) return seats.slice(0, MAX_VALIDATORS)
-  const isManned = last?.some(({ publicKey }) => here.some(agent => equalBytes(agent.publicKey, publicKey))) === true
-  return isManned ? last : seats.slice(0, 1)
+  const alive = agentsWithWeight(present, space, height, rules.membership).sort((a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent))
+  const members = alive.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
+  if (members.length >= rules.minCommittee) return members.slice(0, MAX_VALIDATORS)
+  const hasPresentMember = last?.some(({ publicKey }) => present.some(agent => equalBytes(agent.publicKey, publicKey))) === true
+  return hasPresentMember ? last : members.slice(0, 1)
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { textOfRest } from './restRow'
+import { encodeAbstention } from './restRow'
 import { admitVote } from './voteGuard'
 import type { VoteRow } from './voteGuard'
 
@@ -36,14 +36,14 @@ describe('admitVote (R5, R6)', () => {
   })
 
   it('rejects an abstention from a closed height unless it extends one that is in force (R13)', () => {
-    const rest = (from: number, until: number, serial: number): VoteRow => row('rest', textOfRest({ from, until }, serial), 9)
-    const [kept, longer, ended] = [rest(5, 5, 1), rest(5, 7, 2), rest(5, 0, 2)]
-    expect(codeOf([], kept, 4)).toBe('ok')
-    expect(codeOf([], kept, 5)).toBe('below-watermark')
-    expect(codeOf([kept], longer, 6)).toBe('ok')
-    expect(codeOf([kept, ended], rest(5, 7, 3), 6)).toBe('below-watermark')
-    expect(codeOf([kept], rest(6, 7, 2), 6)).toBe('below-watermark')
-    expect(codeOf([kept], ended, 8)).toBe('ok')
+    const abstention = (from: number, until: number, serial: number): VoteRow => row('rest', encodeAbstention({ from, until }, serial), 9)
+    const [original, longer, ended] = [abstention(5, 5, 1), abstention(5, 7, 2), abstention(5, 0, 2)]
+    expect(codeOf([], original, 4)).toBe('ok')
+    expect(codeOf([], original, 5)).toBe('below-watermark')
+    expect(codeOf([original], longer, 6)).toBe('ok')
+    expect(codeOf([original, ended], abstention(5, 7, 3), 6)).toBe('below-watermark')
+    expect(codeOf([original], abstention(6, 7, 2), 6)).toBe('below-watermark')
+    expect(codeOf([original], ended, 8)).toBe('ok')
   })
 
   it('returns the conflicting row with a rejection', () => {

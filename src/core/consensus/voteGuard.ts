@@ -7,7 +7,7 @@
  * all bound by the stored records.
  */
 
-import { restOfText } from './restRow'
+import { decodeAbstention } from './restRow'
 
 /**
  * A vote record, persisted before the message is signed. The limits depend on its kind:
@@ -47,8 +47,8 @@ export const KEY_IN_USE: VoteOutcome = { ok: false, code: 'key-in-use', existing
  *   again is harmless.
  */
 export function admitVote(rows: readonly VoteRow[], watermark: number, row: VoteRow): VoteOutcome {
-  if (row.kind === 'rest') return admitRest(rows, row, watermark)
-  if (row.height <= watermark) return closed(watermark)
+  if (row.kind === 'rest') return admitAbstention(rows, row, watermark)
+  if (row.height <= watermark) return belowWatermark(watermark)
   for (const old of rows) {
     if (row.kind === 'propose') {
       if (old.kind === 'propose' && old.parent === row.parent && old.hash !== row.hash) return { ok: false, code: 'proposed-another', existing: old }
@@ -70,14 +70,14 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
  * voted, so it can only extend an abstention that has been in force from the same height without
  * interruption.
  */
-function admitRest(rows: readonly VoteRow[], { hash }: VoteRow, watermark: number): VoteOutcome {
-  const { from, until } = restOfText(hash)
+function admitAbstention(rows: readonly VoteRow[], { hash }: VoteRow, watermark: number): VoteOutcome {
+  const { from, until } = decodeAbstention(hash)
   if (until === 0 || from > watermark) return { ok: true }
-  const rests = rows.flatMap(old => (old.kind === 'rest' ? [restOfText(old.hash)] : []))
-  const [newest] = rests.sort((a, b) => b.serial - a.serial)
-  return newest !== undefined && newest.until > 0 && newest.from === from ? { ok: true } : closed(watermark)
+  const abstentions = rows.flatMap(old => (old.kind === 'rest' ? [decodeAbstention(old.hash)] : []))
+  const [newest] = abstentions.sort((a, b) => b.serial - a.serial)
+  return newest !== undefined && newest.until > 0 && newest.from === from ? { ok: true } : belowWatermark(watermark)
 }
 
-function closed(closedUpTo: number): VoteOutcome {
+function belowWatermark(closedUpTo: number): VoteOutcome {
   return { ok: false, code: 'below-watermark', existing: null, closedUpTo }
 }

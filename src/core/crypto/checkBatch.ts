@@ -16,12 +16,12 @@ const FIXED_BYTES = KEY_BYTES + SIGNATURE_BYTES + 4
  */
 export function packChecks(checks: readonly SignatureCheck[]): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(checks.reduce((sum, { message }) => sum + FIXED_BYTES + message.length, 0))
-  const numbers = new DataView(bytes.buffer)
+  const view = new DataView(bytes.buffer)
   let at = 0
   for (const { publicKey, message, signature } of checks) {
     bytes.set(publicKey, at)
     bytes.set(signature, at + KEY_BYTES)
-    numbers.setUint32(at + KEY_BYTES + SIGNATURE_BYTES, message.length, true)
+    view.setUint32(at + KEY_BYTES + SIGNATURE_BYTES, message.length, true)
     bytes.set(message, at + FIXED_BYTES)
     at += FIXED_BYTES + message.length
   }
@@ -30,11 +30,11 @@ export function packChecks(checks: readonly SignatureCheck[]): Uint8Array<ArrayB
 
 /** Reverses `packChecks`. The returned arrays are views into `bytes`. */
 export function unpackChecks(bytes: Uint8Array): SignatureCheck[] {
-  const numbers = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const checks: SignatureCheck[] = []
   for (let at = 0; at < bytes.length;) {
     const from = at + FIXED_BYTES
-    const end = from + numbers.getUint32(at + KEY_BYTES + SIGNATURE_BYTES, true)
+    const end = from + view.getUint32(at + KEY_BYTES + SIGNATURE_BYTES, true)
     checks.push({
       publicKey: bytes.subarray(at, at + KEY_BYTES),
       signature: bytes.subarray(at + KEY_BYTES, at + KEY_BYTES + SIGNATURE_BYTES),

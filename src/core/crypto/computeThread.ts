@@ -4,7 +4,7 @@
  * batches are rejected, and the callers verify them locally.
  */
 import { packChecks, unpackVerdicts } from './checkBatch'
-import type { BatchJudge } from './verifier'
+import type { BatchVerifier } from './verifier'
 
 /**
  * Maximum batches in flight, where one block is one batch. Further batches are rejected instead of
@@ -31,15 +31,15 @@ export interface ThreadEvents {
   failed(): void
 }
 
-interface Waiting {
+interface PendingBatch {
   count: number
   resolve: (verdicts: boolean[]) => void
   reject: (error: Error) => void
 }
 
-export interface ComputeThread extends BatchJudge {
+export interface ComputeThread extends BatchVerifier {
   /** The number of signatures that the thread has checked since it started. */
-  readonly judged: number
+  readonly verifiedCount: number
   end(): void
 }
 
@@ -49,37 +49,37 @@ export interface ComputeThread extends BatchJudge {
  *   a busy machine. A light node waits, because it has only one certificate to verify. A full node
  *   must not stall, so it verifies locally until the thread is ready.
  */
-export function createComputeThread(start: (events: ThreadEvents) => Thread, waits: boolean): ComputeThread {
+export function createComputeThread(start: (events: ThreadEvents) => Thread, waitsForStartup: boolean): ComputeThread {
   let thread: Thread | null = null
-  let up = false
-  let dead = false
-  let waiting: Waiting[] = []
-  let judged = 0
+  let isReady = false
+  let hasFailed = false
+  let pending: PendingBatch[] = []
+  let verifiedCount = 0
 
   const fail = (): void => {
-    dead = true
+    hasFailed = true
     thread?.end()
     thread = null
-    const left = waiting
-    waiting = []
-    for (const { reject } of left) reject(new Error('The verification thread has ended.'))
+    const abandoned = pending
+    pending = []
+    for (const { reject } of abandoned) reject(new Error('The verification thread has ended.'))
   }
 
   const answered = (verdicts: Uint8Array): void => {
-    if (!up && verdicts.length === 0) {
-      up = true
+    if (!isReady && verdicts.length === 0) {
+      isReady = true
       return
     }
-    const first = waiting.shift()
+    const first = pending.shift()
     if (first?.count === verdicts.length) {
-      judged += first.count
+      verifiedCount += first.count
       return first.resolve(unpackVerdicts(verdicts))
     }
-    if (first !== undefined) waiting.unshift(first)
+    if (first !== undefined) pending.unshift(first)
     fail()
   }
 
-  const begin = (): Thread | null => {
+  const ensureStarted = (): Thread | null => {
     try {
       return (thread ??= start({ answered, failed: fail }))
     } catch {
@@ -89,19 +89,19 @@ export function createComputeThread(start: (events: ThreadEvents) => Thread, wai
   }
 
   return {
-    get judged() {
-      return judged
+    get verifiedCount() {
+      return verifiedCount
     },
-    judge(checks) {
-      const begun = dead ? null : begin()
-      if (begun === null || waiting.length >= MAX_BATCHES) return Promise.reject(new Error('The verification thread is unavailable or busy.'))
-      if (!up && !waits) return Promise.reject(new Error('The verification thread is not ready yet.'))
+    verifyBatch(checks) {
+      const started = hasFailed ? null : ensureStarted()
+      if (started === null || pending.length >= MAX_BATCHES) return Promise.reject(new Error('The verification thread is unavailable or busy.'))
+      if (!isReady && !waitsForStartup) return Promise.reject(new Error('The verification thread is not ready yet.'))
       return new Promise((resolve, reject) => {
-        waiting.push({ count: checks.length, resolve, reject })
+        pending.push({ count: checks.length, resolve, reject })
         // Replies are matched by order, so a batch that stayed pending after a failed post would
         // receive the next batch's verdicts.
         try {
-          begun.post(packChecks(checks))
+          started.post(packChecks(checks))
         } catch {
           fail()
         }

@@ -36,7 +36,7 @@
 import { verify as nobleVerify } from '@noble/ed25519'
 import { equalBytes } from '../bytes'
 import { curve } from './curve'
-import { GROUP_ORDER, hashToScalar, numberBytes } from './scalars'
+import { GROUP_ORDER, hashToScalar, bigIntToBytes } from './scalars'
 import { publicKeyOf, sign } from './secretKey'
 import { ECVRF } from './vrfScheme'
 import type { VrfScheme } from './vrfScheme'
@@ -94,7 +94,7 @@ export function createSigner(secret: Uint8Array, fastSign?: FastSign, vrf: VrfSc
  * The order of the base point (RFC 8032 §5.1) as 32 little-endian bytes. L = 2²⁵² +
  * 27742317777372353535851937790883648493.
  */
-const GROUP_ORDER_BYTES = numberBytes(GROUP_ORDER)
+const GROUP_ORDER_BYTES = bigIntToBytes(GROUP_ORDER)
 
 /**
  * Returns whether S < L. S is the little-endian second half of the signature, so the comparison
@@ -121,9 +121,9 @@ export function isWellFormed(check: SignatureCheck): boolean {
  * honest signature. Like a platform verifier, this check is stricter than ZIP215.
  * @param check a well-formed check
  */
-export function holdsPlainly({ publicKey, message, signature }: SignatureCheck): boolean {
+export function verifyCofactorless({ publicKey, message, signature }: SignatureCheck): boolean {
   const r = signature.slice(0, KEY_BYTES)
-  const expected = curve.keyCommitment(signature.slice(KEY_BYTES), numberBytes(hashToScalar(r, publicKey, message)), publicKey)
+  const expected = curve.keyCommitment(signature.slice(KEY_BYTES), bigIntToBytes(hashToScalar(r, publicKey, message)), publicKey)
   return expected !== null && equalBytes(r, expected)
 }
 
@@ -133,5 +133,5 @@ export function holdsPlainly({ publicKey, message, signature }: SignatureCheck):
  * throws; wrong lengths and undecodable points return false.
  */
 export function verifyZip215(check: SignatureCheck): boolean {
-  return isWellFormed(check) && (holdsPlainly(check) || nobleVerify(check.signature, check.message, check.publicKey, { zip215: true }))
+  return isWellFormed(check) && (verifyCofactorless(check) || nobleVerify(check.signature, check.message, check.publicKey, { zip215: true }))
 }

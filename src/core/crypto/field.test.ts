@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { add, copy, invert, multiply, pack, reserve, rootOfRatio, square, subtract, unpack, ZERO } from './field'
-import { numberBytes, toNumber } from './scalars'
+import { add, copy, invert, multiply, pack, reserve, sqrtRatio, square, subtract, unpack, ZERO } from './field'
+import { bigIntToBytes, bytesToBigInt } from './scalars'
 
 const P = 2n ** 255n - 19n
 const mod = n => ((n % P) + P) % P
 const [a, b, out, term] = [reserve(), reserve(), reserve(), reserve()]
-const valueOf = element => toNumber(pack(element))
+const valueOf = element => bytesToBigInt(pack(element))
 
 /**
  * Values that cause the longest carry chains: near p, with all limbs full, and at each limb
@@ -24,15 +24,15 @@ const EDGES = [
 const numbers = fc.oneof(fc.constantFrom(...EDGES), fc.bigInt({ min: 0n, max: P + 18n }))
 
 /** Sets `element` to `times` × `number` by repeated addition, without propagating carries. */
-function heap(element, number, times) {
-  unpack(term, numberBytes(number))
+function loadMultiple(element, number, times) {
+  unpack(term, bigIntToBytes(number))
   copy(element, ZERO)
   for (let i = 0; i < Math.abs(times); i++) (times < 0 ? subtract : add)(element, element, term)
   return number * BigInt(times)
 }
 
-function agrees(first, j, second, k) {
-  const [x, y] = [heap(a, first, j), heap(b, second, k)]
+function expectMatchesBigInt(first, j, second, k) {
+  const [x, y] = [loadMultiple(a, first, j), loadMultiple(b, second, k)]
   const results = [multiply, square, add, subtract].map(operation => {
     operation(out, a, b)
     return valueOf(out)
@@ -41,23 +41,23 @@ function agrees(first, j, second, k) {
 }
 
 it('matches BigInt arithmetic for operands up to the largest allowed size', () => {
-  for (const x of EDGES) for (const y of EDGES) for (const j of [-4, -1, 1, 4]) agrees(x, j, y, Math.abs(j))
+  for (const x of EDGES) for (const y of EDGES) for (const j of [-4, -1, 1, 4]) expectMatchesBigInt(x, j, y, Math.abs(j))
   const times = fc.integer({ min: -4, max: 4 })
-  fc.assert(fc.property(numbers, times, numbers, times, agrees), { seed: 1, numRuns: 2000 })
+  fc.assert(fc.property(numbers, times, numbers, times, expectMatchesBigInt), { seed: 1, numRuns: 2000 })
 })
 
 it('computes inverses, and finds a square root for exactly one of u/v and 2u/v', () => {
   const units = numbers.filter(number => mod(number) !== 0n)
   fc.assert(
     fc.property(units, units, (u, v) => {
-      heap(b, v, 1)
+      loadMultiple(b, v, 1)
       invert(out, b)
       expect(mod(valueOf(out) * v)).toBe(1n)
-      const rests = [1, 2].flatMap(times => {
-        const top = heap(a, u, times)
-        return rootOfRatio(out, a, b) ? [mod(valueOf(out) ** 2n * v - top)] : []
+      const residuals = [1, 2].flatMap(times => {
+        const numerator = loadMultiple(a, u, times)
+        return sqrtRatio(out, a, b) ? [mod(valueOf(out) ** 2n * v - numerator)] : []
       })
-      expect(rests).toEqual([0n])
+      expect(residuals).toEqual([0n])
     }),
     { seed: 2, numRuns: 300 }
   )

@@ -5,8 +5,8 @@
  */
 import { assert } from '../result'
 import { instantiate } from '../wasm/instance'
-import type { Running } from '../wasm/instance'
-import { ELEMENT, fieldCode, LIMBS, widthOf } from './fieldCode'
+import type { WasmExports } from '../wasm/instance'
+import { ELEMENT_BYTES, fieldCode, LIMBS, widthOf } from './fieldCode'
 import type { FieldFunctions } from './fieldCode'
 
 /**
@@ -15,7 +15,7 @@ import type { FieldFunctions } from './fieldCode'
  */
 const MEMORY_PAGES = 112
 
-function start(): Running<FieldFunctions> | null {
+function start(): WasmExports<FieldFunctions> | null {
   try {
     return instantiate<FieldFunctions>(fieldCode(MEMORY_PAGES))
   } catch {
@@ -27,50 +27,50 @@ function unavailable(): never {
   throw new Error('The WebAssembly field is not running; check HAS_WASM_FIELD first.')
 }
 
-const running = start()
+const instance = start()
 /**
  * False if WebAssembly is missing or rejected the module. The functions in this file must not be
  * used in that case.
  */
-export const HAS_WASM_FIELD = running !== null
-export const { multiply, square, add, subtract }: FieldFunctions = running ?? {
+export const HAS_WASM_FIELD = instance !== null
+export const { multiply, square, add, subtract }: FieldFunctions = instance ?? {
   multiply: unavailable,
   square: unavailable,
   add: unavailable,
   subtract: unavailable
 }
-const words = new Int32Array(running?.memory.buffer ?? new ArrayBuffer(0))
+const limbs = new Int32Array(instance?.memory.buffer ?? new ArrayBuffer(0))
 let reserved = 0
 
 /**
  * Allocates zeroed memory that is never freed.
  * @returns its address
  */
-export function reserve(bytes = ELEMENT): number {
+export function reserve(bytes = ELEMENT_BYTES): number {
   reserved += bytes
-  assert(!HAS_WASM_FIELD || reserved <= words.byteLength, 'the curve tables must fit in the WebAssembly memory')
+  assert(!HAS_WASM_FIELD || reserved <= limbs.byteLength, 'the curve tables must fit in the WebAssembly memory')
   return reserved - bytes
 }
 
 /** Allocates an element with the given value, which must be below 2²⁶. */
-export function small(value: number): number {
+export function smallElement(value: number): number {
   const element = reserve()
-  words[element >> 2] = value
+  limbs[element >> 2] = value
   return element
 }
 
-export const [ZERO, ONE] = [small(0), small(1)]
-const [run, shifted, base] = [reserve(), reserve(), reserve()]
+export const [ZERO, ONE] = [smallElement(0), smallElement(1)]
+const [scratch, shifted, base] = [reserve(), reserve(), reserve()]
 
 export const copy = (out: number, a: number): void => add(out, a, ZERO)
 
 const staged = new Uint8Array(32)
-const stagedWords = new DataView(staged.buffer)
+const stagedView = new DataView(staged.buffer)
 
 /** Sets `out` to the low 255 bits of 32 little-endian bytes. */
 export function unpack(out: number, bytes: Uint8Array): void {
   staged.set(bytes)
-  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) words[(out >> 2) + i] = (stagedWords.getInt32(bit >> 3, true) >> (bit & 7)) & ((1 << widthOf(i)) - 1)
+  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) limbs[(out >> 2) + i] = (stagedView.getInt32(bit >> 3, true) >> (bit & 7)) & ((1 << widthOf(i)) - 1)
 }
 
 /**
@@ -80,8 +80,8 @@ export function unpack(out: number, bytes: Uint8Array): void {
 function carryThrough(out: number, a: number, added: number): number {
   let carry = added
   for (let i = 0; i < LIMBS; i++) {
-    carry += words[(a >> 2) + i]!
-    words[(out >> 2) + i] = carry & ((1 << widthOf(i)) - 1)
+    carry += limbs[(a >> 2) + i]!
+    limbs[(out >> 2) + i] = carry & ((1 << widthOf(i)) - 1)
     carry >>= widthOf(i)
   }
   return carry
@@ -89,11 +89,11 @@ function carryThrough(out: number, a: number, added: number): number {
 
 /** Reduces an element modulo p and returns its canonical little-endian encoding. */
 export function pack(a: number): Uint8Array {
-  carryThrough(run, run, 19 * carryThrough(run, run, 19 * carryThrough(run, a, 0)))
+  carryThrough(scratch, scratch, 19 * carryThrough(scratch, scratch, 19 * carryThrough(scratch, a, 0)))
   // The value is now in [0, 2²⁵⁵). It is at least p exactly if adding 19 overflows.
-  carryThrough(run, run, 19 * carryThrough(shifted, run, 19))
+  carryThrough(scratch, scratch, 19 * carryThrough(shifted, scratch, 19))
   staged.fill(0)
-  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) stagedWords.setInt32(bit >> 3, staged[bit >> 3]! | (words[(run >> 2) + i]! << (bit & 7)), true)
+  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) stagedView.setInt32(bit >> 3, staged[bit >> 3]! | (limbs[(scratch >> 2) + i]! << (bit & 7)), true)
   return staged.slice()
 }
 
@@ -111,11 +111,11 @@ function power(out: number, a: number, tail: readonly number[]): void {
   }
   copy(base, a)
   copy(out, a)
-  for (let place = 7; place > 0; place--) {
-    copy(run, out)
-    for (let i = 250 >> place; i > 0; i--) square(out, out)
-    multiply(out, out, run)
-    if ((250 >> (place - 1)) & 1) append(1)
+  for (let shift = 7; shift > 0; shift--) {
+    copy(scratch, out)
+    for (let i = 250 >> shift; i > 0; i--) square(out, out)
+    multiply(out, out, scratch)
+    if ((250 >> (shift - 1)) & 1) append(1)
   }
   tail.forEach(append)
 }
@@ -123,24 +123,24 @@ function power(out: number, a: number, tail: readonly number[]): void {
 /** Computes the inverse as a^(p − 2), which maps zero to zero. */
 export const invert = (out: number, a: number): void => power(out, a, [0, 1, 0, 1, 1])
 
-const [ROOT_OF_MINUS_ONE, squared, rest] = [small(2), reserve(), reserve()]
+const [SQRT_MINUS_ONE, squared, difference] = [smallElement(2), reserve(), reserve()]
 // Because 2 is not a square, 2^((p − 1)/4) is a square root of −1.
-if (HAS_WASM_FIELD) power(ROOT_OF_MINUS_ONE, ROOT_OF_MINUS_ONE, [0, 1, 1])
+if (HAS_WASM_FIELD) power(SQRT_MINUS_ONE, SQRT_MINUS_ONE, [0, 1, 1])
 
 /**
  * Computes a square root of u/v from the candidate u·(uv)^((p − 5)/8). `out` must differ from `u`
  * and `v`.
  * @returns false if u/v has no square root
  */
-export function rootOfRatio(out: number, u: number, v: number): boolean {
+export function sqrtRatio(out: number, u: number, v: number): boolean {
   multiply(out, u, v)
   power(out, out, [0, 1])
   multiply(out, out, u)
   square(squared, out)
   multiply(squared, squared, v)
-  subtract(rest, squared, u)
-  if (isZero(rest)) return true
-  multiply(out, out, ROOT_OF_MINUS_ONE)
-  add(rest, squared, u)
-  return isZero(rest)
+  subtract(difference, squared, u)
+  if (isZero(difference)) return true
+  multiply(out, out, SQRT_MINUS_ONE)
+  add(difference, squared, u)
+  return isZero(difference)
 }

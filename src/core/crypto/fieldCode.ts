@@ -11,19 +11,19 @@ import type { Code, FunctionCode } from '../wasm/assembler'
 
 /** The number of limbs in an element, and its size in bytes. */
 export const LIMBS = 10
-export const ELEMENT = 4 * LIMBS
+export const ELEMENT_BYTES = 4 * LIMBS
 /** Size of a point in memory, which is four elements. */
-export const POINT = 4 * ELEMENT
+export const POINT_MEMORY_BYTES = 4 * ELEMENT_BYTES
 
 export const widthOf = (limb: number): number => 26 - (limb & 1)
 
 const each = (count: number, code: (i: number) => Code): Code => Array.from({ length: count }, (_, i) => code(i)).flat()
 /** WebAssembly opcodes for 64-bit integers. */
-const [SUM, PRODUCT, BOTH, SHIFT_DOWN] = [0x7c, 0x7e, 0x83, 0x87]
-const times = (factor: number): Code => (factor === 1 ? [] : [...constant(factor, I64), PRODUCT])
+const [I64_ADD, I64_MUL, I64_AND, I64_SHR_S] = [0x7c, 0x7e, 0x83, 0x87]
+const times = (factor: number): Code => (factor === 1 ? [] : [...constant(factor, I64), I64_MUL])
 
 /** Interleaves two carry chains, so that the processor can run them in parallel. */
-const CARRIES = [0, 4, 1, 5, 2, 6, 3, 7, 4, 8, 9, 0]
+const CARRY_ORDER = [0, 4, 1, 5, 2, 6, 3, 7, 4, 8, 9, 0]
 
 /**
  * Generates `multiply(out, a, b)` or `square(out, a)`. Squaring computes each cross term once and
@@ -36,13 +36,13 @@ function product(isSquare: boolean): FunctionCode {
     if (isSquare && i > j) return []
     // The weights of two odd limbs are each rounded up by half a bit, which doubles their product.
     // Terms that wrap around are multiplied by 19, because 2²⁵⁵ ≡ 19.
-    const twice = (1 + (i & j & 1)) * (isSquare && i < j ? 2 : 1)
-    return [...get(f + i), ...times(twice), ...get(g + j), ...times(i + j < LIMBS ? 1 : 19), PRODUCT, SUM]
+    const multiplier = (1 + (i & j & 1)) * (isSquare && i < j ? 2 : 1)
+    return [...get(f + i), ...times(multiplier), ...get(g + j), ...times(i + j < LIMBS ? 1 : 19), I64_MUL, I64_ADD]
   }
   const carry = (i: number): Code => {
     const next = h + ((i + 1) % LIMBS)
-    const over = [...get(h + i), ...constant(widthOf(i), I64), SHIFT_DOWN, ...times(next === h ? 19 : 1)]
-    return [...over, ...get(next), SUM, ...set(next), ...get(h + i), ...constant((1 << widthOf(i)) - 1, I64), BOTH, ...set(h + i)]
+    const overflow = [...get(h + i), ...constant(widthOf(i), I64), I64_SHR_S, ...times(next === h ? 19 : 1)]
+    return [...overflow, ...get(next), I64_ADD, ...set(next), ...get(h + i), ...constant((1 << widthOf(i)) - 1, I64), I64_AND, ...set(h + i)]
   }
   return {
     parameters: isSquare ? 2 : 3,
@@ -51,7 +51,7 @@ function product(isSquare: boolean): FunctionCode {
       ...load(1, f),
       ...(isSquare ? [] : load(2, g)),
       ...each(LIMBS, k => [...constant(0, I64), ...each(LIMBS, i => term(i, (k + LIMBS - i) % LIMBS)), ...set(h + k)]),
-      ...CARRIES.flatMap(carry),
+      ...CARRY_ORDER.flatMap(carry),
       ...each(LIMBS, i => [...get(0), ...get(h + i), 0x3e, 2, 4 * i])
     ]
   }

@@ -33,15 +33,15 @@ export function sha256(bytes: Uint8Array): Uint8Array {
  * Size of the scratch buffer in which inputs are concatenated. Beacon values, tickets, headers and
  * most transactions fit; longer inputs get their own buffer.
  */
-const BENCH_BYTES = 1024
-const bench = new Uint8Array(BENCH_BYTES)
+const SCRATCH_BYTES = 1024
+const scratch = new Uint8Array(SCRATCH_BYTES)
 
 const tagPrefixes = new Map<string, Uint8Array>()
 
 /** Returns the tag's length as one byte, followed by the tag in UTF-8. */
 function tagPrefix(tag: string): Uint8Array {
-  const known = tagPrefixes.get(tag)
-  if (known) return known
+  const cached = tagPrefixes.get(tag)
+  if (cached) return cached
   const text = utf8(tag)
   if (text.length > MAX_TAG_BYTES) throw new RangeError(`A hash tag must have at most ${MAX_TAG_BYTES} bytes (got ${text.length}).`)
   if (tagPrefixes.size >= MAX_TAGS) throw new RangeError(`More than ${MAX_TAGS} hash tags are in use. Use a constant tag and pass variable data as parts.`)
@@ -64,12 +64,12 @@ export function taggedHash(tag: string, ...parts: Uint8Array[]): Uint8Array {
   const prefix = tagPrefix(tag)
   let length = prefix.length
   for (const part of parts) length += part.length
-  if (length > BENCH_BYTES) return sha256(concat(prefix, ...parts))
-  bench.set(prefix)
+  if (length > SCRATCH_BYTES) return sha256(concat(prefix, ...parts))
+  scratch.set(prefix)
   let at = prefix.length
   for (const part of parts) {
-    bench.set(part, at)
+    scratch.set(part, at)
     at += part.length
   }
-  return sha256(bench.subarray(0, length))
+  return sha256(scratch.subarray(0, length))
 }

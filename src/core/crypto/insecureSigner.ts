@@ -9,19 +9,19 @@ import { curve } from './curve'
 import { createSigner } from './ed25519'
 import type { FastSign, Signer } from './ed25519'
 import { HAS_WASM_FIELD } from './field'
-import { decodeBasePoint, decodePoint, encodePoint, Multiples, newPoint, POINT_BYTES } from './points'
-import { GROUP_ORDER, hashToScalar, numberBytes, toNumber } from './scalars'
+import { decodeBasePoint, decodePoint, encodePoint, MultiplesTable, newPoint, POINT_BYTES } from './points'
+import { GROUP_ORDER, hashToScalar, bigIntToBytes, bytesToBigInt } from './scalars'
 import { ECVRF } from './vrfScheme'
 import type { VrfScheme } from './vrfScheme'
 import { challengeOf, hashToCurve } from './vrfSuite'
 
 const point = newPoint()
-const baseTable = new Multiples(16, 8)
+const baseTable = new MultiplesTable(16, 8)
 if (HAS_WASM_FIELD) baseTable.fill(decodeBasePoint(point))
 /** A VRF proof multiplies H twice, which makes a table with a few rows worthwhile. */
-const hTable = new Multiples(4)
+const hTable = new MultiplesTable(4)
 
-const multiply = (table: Multiples, scalar: bigint): Uint8Array => encodePoint(table.times(point, numberBytes(scalar)))
+const multiply = (table: MultiplesTable, scalar: bigint): Uint8Array => encodePoint(table.times(point, bigIntToBytes(scalar)))
 
 /** Derives the scalar, nonce prefix and public key from a secret key (RFC 8032 §5.1.5). */
 function expand(seed: Uint8Array): { scalar: bigint; prefix: Uint8Array; publicKey: Uint8Array } {
@@ -29,13 +29,13 @@ function expand(seed: Uint8Array): { scalar: bigint; prefix: Uint8Array; publicK
   const hash = sha512(seed)
   hash[0]! &= 248
   hash[31] = (hash[31]! & 127) | 64
-  const scalar = toNumber(hash.subarray(0, POINT_BYTES)) % GROUP_ORDER
+  const scalar = bytesToBigInt(hash.subarray(0, POINT_BYTES)) % GROUP_ORDER
   return { scalar, prefix: hash.slice(POINT_BYTES), publicKey: multiply(baseTable, scalar) }
 }
 
 function wasmSigner(seed: Uint8Array): Signer {
   const { scalar, prefix, publicKey } = expand(seed)
-  const response = (nonce: bigint, challenge: bigint): Uint8Array => numberBytes((nonce + challenge * scalar) % GROUP_ORDER)
+  const response = (nonce: bigint, challenge: bigint): Uint8Array => bigIntToBytes((nonce + challenge * scalar) % GROUP_ORDER)
   return {
     publicKey,
     sign(message) {
@@ -51,7 +51,7 @@ function wasmSigner(seed: Uint8Array): Signer {
       const nonce = hashToScalar(prefix, h)
       const gamma = multiply(hTable, scalar)
       const c = challengeOf(publicKey, h, gamma, multiply(baseTable, nonce), multiply(hTable, nonce))
-      return concat(gamma, c, response(nonce, toNumber(c)))
+      return concat(gamma, c, response(nonce, bytesToBigInt(c)))
     }
   }
 }

@@ -2,7 +2,7 @@ import { Point } from '@noble/ed25519'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER, toLittleEndian } from '../testing/edwards'
-import { clearCofactor, decodePoint, encodePoint, Multiples, newPoint } from './points'
+import { clearCofactor, decodePoint, encodePoint, MultiplesTable, newPoint } from './points'
 
 const [p, out] = [newPoint(), newPoint()]
 
@@ -29,7 +29,7 @@ it.each([
   [32, 4],
   [16, 8]
 ])('matches reference multiplication with %i rows and %i-bit digits, including for mixed-order points', (rows, width) => {
-  const table = new Multiples(rows, width)
+  const table = new MultiplesTable(rows, width)
   const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))
   const scalars = [0n, 1n, L - 1n, ...carries, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: rows, numRuns: 15 })]
   scalars.forEach((scalar, i) => {

@@ -5,27 +5,27 @@
  * precomputed for addition as Y + X, Y − X, 2Z, 2dT.
  */
 import { equalBytes } from '../bytes'
-import { add, copy, HAS_WASM_FIELD, invert, isZero, multiply, ONE, pack, reserve, rootOfRatio, signOf, small, square, subtract, unpack, ZERO } from './field'
-import { ELEMENT, POINT } from './fieldCode'
+import { add, copy, HAS_WASM_FIELD, invert, isZero, multiply, ONE, pack, reserve, sqrtRatio, signOf, smallElement, square, subtract, unpack, ZERO } from './field'
+import { ELEMENT_BYTES, POINT_MEMORY_BYTES } from './fieldCode'
 
 /** Length of an encoded point and of an encoded scalar, in bytes. */
 export const POINT_BYTES = 32
 /** The number of bits in an encoded scalar. */
-const BITS = 8 * POINT_BYTES
+const SCALAR_BITS = 8 * POINT_BYTES
 
 /** Byte offsets of the coordinates that follow X. */
-const [Y, Z, T] = [ELEMENT, 2 * ELEMENT, 3 * ELEMENT]
+const [Y, Z, T] = [ELEMENT_BYTES, 2 * ELEMENT_BYTES, 3 * ELEMENT_BYTES]
 
-export const newPoint = (): number => reserve(POINT)
+export const newPoint = (): number => reserve(POINT_MEMORY_BYTES)
 
 const [a, b, c, d, e] = [reserve(), reserve(), reserve(), reserve(), reserve()]
-const [addend, opposite, walker] = [newPoint(), newPoint(), newPoint()]
+const [addend, negated, accumulator] = [newPoint(), newPoint(), newPoint()]
 
 /** The curve constant d = −121665/121666. */
-const D = small(121_666)
+const D = smallElement(121_666)
 if (HAS_WASM_FIELD) {
   invert(D, D)
-  multiply(D, D, small(-121_665))
+  multiply(D, D, smallElement(-121_665))
 }
 
 function setNeutral(p: number): void {
@@ -101,10 +101,10 @@ function addAddend(p: number, q: number): void {
 /** Subtracts `q` from `p` in place. */
 export function subtractPoint(p: number, q: number): void {
   makeAddend(addend, q)
-  addAddend(p, negateAddend(opposite, addend))
+  addAddend(p, negateAddend(negated, addend))
 }
 
-function encoding(x: number, y: number): Uint8Array {
+function encodeAffine(x: number, y: number): Uint8Array {
   const bytes = pack(y)
   bytes[POINT_BYTES - 1]! |= signOf(x) << 7
   return bytes
@@ -123,10 +123,10 @@ export function decodePoint(p: number, bytes: Uint8Array): boolean {
   multiply(b, a, D)
   subtract(a, a, ONE)
   add(b, b, ONE)
-  if (!rootOfRatio(p, a, b)) return false
+  if (!sqrtRatio(p, a, b)) return false
   if (signOf(p) !== bytes[POINT_BYTES - 1]! >> 7) subtract(p, ZERO, p)
   multiply(p + T, p, p + Y)
-  return equalBytes(encoding(p, p + Y), bytes)
+  return equalBytes(encodeAffine(p, p + Y), bytes)
 }
 
 /** Sets `p` to the base point, whose y is 4/5. @returns `p` */
@@ -140,17 +140,17 @@ export function encodePoint(p: number): Uint8Array {
   invert(c, p + Z)
   multiply(a, p, c)
   multiply(b, p + Y, c)
-  return encoding(a, b)
+  return encodeAffine(a, b)
 }
 
-const digits = new Int8Array(BITS / 4)
+const digits = new Int8Array(SCALAR_BITS / 4)
 
 /**
  * Fills `digits` with the signed digits of a little-endian scalar below 2²⁵⁴, lowest first. With a
  * width of four bits, each digit is from −8 to 7.
  */
 function readDigits(scalar: Uint8Array, width: number): void {
-  for (let i = 0, bit = 0, carry = 0; bit < BITS; i++, bit += width) {
+  for (let i = 0, bit = 0, carry = 0; bit < SCALAR_BITS; i++, bit += width) {
     const digit = (((scalar[bit >> 3] ?? 0) >> (bit & 7)) & ((1 << width) - 1)) + carry
     carry = (digit + (1 << (width - 1))) >> width
     digits[i] = digit - (carry << width)
@@ -161,10 +161,10 @@ function readDigits(scalar: Uint8Array, width: number): void {
  * A precomputed table of multiples of one point. Each row covers a contiguous range of the scalar's
  * digits, so more rows take longer to fill but save doublings in every multiplication.
  */
-export class Multiples {
+export class MultiplesTable {
   readonly #table: number
-  readonly #stretch: number
-  readonly #rowPoints: number
+  readonly #digitsPerRow: number
+  readonly #pointsPerRow: number
 
   /**
    * @param rows a power of two up to 32
@@ -174,9 +174,9 @@ export class Multiples {
     readonly rows: number,
     readonly width: 4 | 8 = 4
   ) {
-    this.#rowPoints = (1 << (width - 1)) + 1
-    this.#table = reserve(rows * this.#rowPoints * POINT)
-    this.#stretch = BITS / width / rows
+    this.#pointsPerRow = (1 << (width - 1)) + 1
+    this.#table = reserve(rows * this.#pointsPerRow * POINT_MEMORY_BYTES)
+    this.#digitsPerRow = SCALAR_BITS / width / rows
   }
 
   /** Fills the table with multiples of `p`, without modifying `p`. */
@@ -186,13 +186,13 @@ export class Multiples {
       if (row > 0) {
         // The previous row ended at 2^(width − 1) times its base. Double that up to this row's
         // base.
-        double(walker, this.width * (this.#stretch - 1) + 1)
-        makeAddend(addend, walker)
+        double(accumulator, this.width * (this.#digitsPerRow - 1) + 1)
+        makeAddend(addend, accumulator)
       }
-      setNeutral(walker)
-      for (let i = 0; i < this.#rowPoints; i++) {
-        if (i > 0) addAddend(walker, addend)
-        makeAddend(this.#table + (row * this.#rowPoints + i) * POINT, walker)
+      setNeutral(accumulator)
+      for (let i = 0; i < this.#pointsPerRow; i++) {
+        if (i > 0) addAddend(accumulator, addend)
+        makeAddend(this.#table + (row * this.#pointsPerRow + i) * POINT_MEMORY_BYTES, accumulator)
       }
     }
     return this
@@ -207,13 +207,13 @@ export class Multiples {
   times(out: number, scalar: Uint8Array): number {
     readDigits(scalar, this.width)
     setNeutral(out)
-    for (let place = Math.min(this.#stretch - 1, 2 * scalar.length); place >= 0; place--) {
+    for (let position = Math.min(this.#digitsPerRow - 1, 2 * scalar.length); position >= 0; position--) {
       for (let row = 0; row < this.rows; row++) {
-        const first = this.#table + row * this.#rowPoints * POINT
-        const digit = digits[row * this.#stretch + place]!
-        if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT : negateAddend(opposite, first - digit * POINT))
+        const first = this.#table + row * this.#pointsPerRow * POINT_MEMORY_BYTES
+        const digit = digits[row * this.#digitsPerRow + position]!
+        if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT_MEMORY_BYTES : negateAddend(negated, first - digit * POINT_MEMORY_BYTES))
       }
-      if (place > 0) double(out, this.width)
+      if (position > 0) double(out, this.width)
     }
     return out
   }

@@ -1,6 +1,6 @@
 /** The curve operations that verification needs, and their implementation by `@noble/ed25519`. */
 import { Point } from '@noble/ed25519'
-import { toNumber } from './scalars'
+import { bytesToBigInt } from './scalars'
 
 /**
  * Variable-time operations, for public data only. Points are encoded as in RFC 8032 §5.1.2, and
@@ -33,8 +33,8 @@ function decodeKey(bytes: Uint8Array): Point | null {
 function difference(s: Uint8Array, p: Point | null, c: Uint8Array, q: Point | null): Uint8Array | null {
   if (p === null || q === null) return null
   return p
-    .multiplyUnsafe(toNumber(s))
-    .subtract(q.multiplyUnsafe(toNumber(c)))
+    .multiplyUnsafe(bytesToBigInt(s))
+    .subtract(q.multiplyUnsafe(bytesToBigInt(c)))
     .toBytes()
 }
 

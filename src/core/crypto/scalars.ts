@@ -9,23 +9,23 @@ export const GROUP_ORDER = Point.CURVE().n
 const SCALAR_BYTES = 32
 
 const staged = new Uint8Array(2 * SCALAR_BYTES)
-const stagedWords = new DataView(staged.buffer)
+const stagedView = new DataView(staged.buffer)
 
 /** Reads a little-endian number of up to 64 bytes. */
-export function toNumber(bytes: Uint8Array): bigint {
+export function bytesToBigInt(bytes: Uint8Array): bigint {
   staged.fill(0).set(bytes)
-  return stagedNumber(bytes.length)
+  return readStaged(bytes.length)
 }
 
-function stagedNumber(length: number): bigint {
+function readStaged(length: number): bigint {
   let number = 0n
-  for (let at = (length - 1) & ~7; at >= 0; at -= 8) number = (number << 64n) | stagedWords.getBigUint64(at, true)
+  for (let at = (length - 1) & ~7; at >= 0; at -= 8) number = (number << 64n) | stagedView.getBigUint64(at, true)
   return number
 }
 
 /** Encodes a number below 2²⁵⁶ as 32 little-endian bytes. */
-export function numberBytes(number: bigint): Uint8Array {
-  for (let at = 0, rest = number; at < SCALAR_BYTES; at += 8, rest >>= 64n) stagedWords.setBigUint64(at, rest, true)
+export function bigIntToBytes(number: bigint): Uint8Array {
+  for (let at = 0, remaining = number; at < SCALAR_BYTES; at += 8, remaining >>= 64n) stagedView.setBigUint64(at, remaining, true)
   return staged.slice(0, SCALAR_BYTES)
 }
 
@@ -37,5 +37,5 @@ export function hashToScalar(...parts: Uint8Array[]): bigint {
   pristine._cloneInto(hasher)
   for (const part of parts) hasher.update(part)
   hasher.digestInto(staged)
-  return stagedNumber(staged.length) % GROUP_ORDER
+  return readStaged(staged.length) % GROUP_ORDER
 }

@@ -27,22 +27,22 @@ const SCRYPT = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 }
  * Minimum passphrase length, in UTF-16 code units as an input field counts them. Scrypt slows down
  * each guess, but cannot protect a passphrase that needs only a few guesses.
  */
-const MIN_PASSPHRASE = 8
+const MIN_PASSPHRASE_LENGTH = 8
 
 /** @returns null if the passphrase is acceptable, otherwise the failure `weak-passphrase` */
 export function checkPassphrase(passphrase: string): Failure | null {
-  return passphrase.length >= MIN_PASSPHRASE
+  return passphrase.length >= MIN_PASSPHRASE_LENGTH
     ? null
-    : fail('weak-passphrase', `A passphrase needs at least ${MIN_PASSPHRASE} characters. Several words are better.`)
+    : fail('weak-passphrase', `A passphrase needs at least ${MIN_PASSPHRASE_LENGTH} characters. Several words are better.`)
 }
 
 /**
  * @param random `SEAL_RANDOM_BYTES` fresh random bytes
  * @returns the random bytes, the ciphertext and the authentication tag, concatenated
  */
-export function seal(plain: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array {
+export function seal(plaintext: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array {
   const [salt, nonce] = [random.slice(0, SEAL_SALT_BYTES), random.slice(SEAL_SALT_BYTES)]
-  return concat(random, gcm(keyOf(passphrase, salt), nonce).encrypt(plain))
+  return concat(random, gcm(deriveKey(passphrase, salt), nonce).encrypt(plaintext))
 }
 
 /**
@@ -50,16 +50,16 @@ export function seal(plain: Uint8Array, passphrase: string, random: Uint8Array):
  * cases are indistinguishable.
  */
 export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Array> {
-  const head = SEAL_RANDOM_BYTES
-  if (sealed.length < head + TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
+  const headerBytes = SEAL_RANDOM_BYTES
+  if (sealed.length < headerBytes + TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
   try {
-    return ok(gcm(keyOf(passphrase, sealed.slice(0, SEAL_SALT_BYTES)), sealed.slice(SEAL_SALT_BYTES, head)).decrypt(sealed.slice(head)))
+    return ok(gcm(deriveKey(passphrase, sealed.slice(0, SEAL_SALT_BYTES)), sealed.slice(SEAL_SALT_BYTES, headerBytes)).decrypt(sealed.slice(headerBytes)))
   } catch {
     return fail('wrong-passphrase', 'The passphrase is wrong, or the file has been modified.')
   }
 }
 
 /** NFKC normalisation makes a passphrase give the same bytes on every keyboard (RFC 8265). */
-function keyOf(passphrase: string, salt: Uint8Array): Uint8Array {
+function deriveKey(passphrase: string, salt: Uint8Array): Uint8Array {
   return scrypt(utf8(passphrase.normalize('NFKC')), salt, SCRYPT)
 }

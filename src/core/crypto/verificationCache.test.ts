@@ -49,10 +49,10 @@ describe('VerificationCache', () => {
   })
 
   it('caches valid and invalid verdicts, calls the fast verifier once per check, and counts hits and misses', () => {
-    let asked = 0
+    let fastCalls = 0
     const fast: SyncFastVerifier = {
       verify: () => {
-        asked++
+        fastCalls++
         return false
       }
     }
@@ -64,7 +64,7 @@ describe('VerificationCache', () => {
       expect(verifier.verify(good)).toBe(true)
       expect(verifier.verify(bad)).toBe(false)
     }
-    expect(asked).toBe(2)
+    expect(fastCalls).toBe(2)
     expect(cache.stats()).toEqual({ hits: 4, misses: 2, entries: 2 })
   })
 
@@ -105,13 +105,13 @@ describe('VerificationCache', () => {
   })
 
   it('verifies each prefetched check once and then serves its verdict from the cache', async () => {
-    let asked = 0
+    let fastCalls = 0
     const cache = new VerificationCache()
     const prefetch = createPrefetch({
       cache,
       fast: {
         verify: async () => {
-          asked++
+          fastCalls++
           return false
         }
       }
@@ -120,13 +120,13 @@ describe('VerificationCache', () => {
     const malformed = { ...checks[0]!.check, signature: new Uint8Array(63) }
     await prefetch([...checks, ...checks].map(({ check }) => check).concat(malformed))
     await prefetch(checks.map(({ check }) => check))
-    expect(asked).toBe(9)
-    const late = {
+    expect(fastCalls).toBe(9)
+    const throwingVerifier = {
       verify: () => {
         throw new Error('A prefetched signature was verified again.')
       }
     }
-    const verifier = createSyncVerifier({ cache, fast: late })
+    const verifier = createSyncVerifier({ cache, fast: throwingVerifier })
     expect(checks.map(({ check }) => verifier.verify(check))).toEqual(checks.map(({ truth }) => truth))
     expect(verifier.verify(malformed)).toBe(false)
     expect(cache.stats().misses).toBe(9)

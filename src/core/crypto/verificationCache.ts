@@ -56,7 +56,7 @@ export class VerificationCache {
     input.set(publicKey, 0)
     input.set(signature, KEY_BYTES)
     input.set(message, KEY_BYTES + SIGNATURE_BYTES)
-    return textOf(sha256(input))
+    return digestToString(sha256(input))
   }
 
   /** @returns the cached verdict, or undefined if there is none */
@@ -74,7 +74,7 @@ export class VerificationCache {
   }
 
   /** Returns whether a verdict is cached, without counting a hit or a miss. */
-  knows(key: string): boolean {
+  has(key: string): boolean {
     return this.accepted.get(key) !== undefined || this.rejected.get(key) !== undefined
   }
 
@@ -89,7 +89,7 @@ export class VerificationCache {
 }
 
 const staged = new Uint8Array(HASH_BYTES)
-const u = new Uint16Array(staged.buffer) as unknown as Sixteen
+const u = new Uint16Array(staged.buffer) as unknown as SixteenCodeUnits
 
 /**
  * Converts a digest to a string of sixteen UTF-16 code units, which a Map hashes and compares
@@ -97,9 +97,9 @@ const u = new Uint16Array(staged.buffer) as unknown as Sixteen
  * arguments are written out because spreading a typed array costs three times as much, and this
  * runs for every signature.
  */
-function textOf(digest: Uint8Array): string {
+function digestToString(digest: Uint8Array): string {
   staged.set(digest)
   return String.fromCharCode(u[0], u[1], u[2], u[3], u[4], u[5], u[6], u[7], u[8], u[9], u[10], u[11], u[12], u[13], u[14], u[15])
 }
 
-type Sixteen = readonly [number, number, number, number, number, number, number, number, number, number, number, number, number, number, number, number]
+type SixteenCodeUnits = readonly [number, number, number, number, number, number, number, number, number, number, number, number, number, number, number, number]

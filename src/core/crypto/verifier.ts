@@ -11,13 +11,13 @@ import type { VerificationCache } from './verificationCache'
  * Batches with fewer uncached signatures are verified locally, because a round trip to another
  * thread costs as much as several verifications.
  */
-const LEAST_OFFLOADED = 16
+const MIN_OFFLOADED_CHECKS = 16
 
 /**
  * Maximum signatures passed to the platform verifier at a time. The platform has few threads for
  * them, and the page must stay responsive between batches.
  */
-const PREFETCH_BATCH = 256
+const PREFETCH_BATCH_SIZE = 256
 
 /**
  * A platform verifier for the synchronous driver. If it accepts a signature, that is final; if it
@@ -104,12 +104,12 @@ export function createAsyncVerifier({ cache, fast }: VerifierOptions<AsyncFastVe
 }
 
 /** Applies the full signature rule on a dedicated thread, so its verdicts are final. */
-export interface BatchJudge {
+export interface BatchVerifier {
   /**
    * @param checks well-formed checks
    * @returns the verdicts in the same order; rejects if the thread is unavailable
    */
-  judge(checks: readonly SignatureCheck[]): Promise<boolean[]>
+  verifyBatch(checks: readonly SignatureCheck[]): Promise<boolean[]>
 }
 
 /**
@@ -117,22 +117,22 @@ export interface BatchJudge {
  * one block while the signatures of the next are verified. Both threads give the same verdicts. If
  * the other thread fails, the batch is verified locally.
  */
-export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: VerificationCache; here: AsyncVerifier; elsewhere: BatchJudge }): AsyncVerifier {
+export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: VerificationCache; here: AsyncVerifier; elsewhere: BatchVerifier }): AsyncVerifier {
   return {
     async verifyAll(checks) {
-      if (checks.length < LEAST_OFFLOADED) return here.verifyAll(checks)
-      const names = checks.map(check => (isWellFormed(check) ? cache.keyOf(check) : null))
-      const unknown = new Map<string, SignatureCheck>()
-      names.forEach((name, i) => {
-        if (name !== null && !cache.knows(name)) unknown.set(name, checks[i]!)
+      if (checks.length < MIN_OFFLOADED_CHECKS) return here.verifyAll(checks)
+      const keys = checks.map(check => (isWellFormed(check) ? cache.keyOf(check) : null))
+      const uncached = new Map<string, SignatureCheck>()
+      keys.forEach((key, i) => {
+        if (key !== null && !cache.has(key)) uncached.set(key, checks[i]!)
       })
-      if (unknown.size < LEAST_OFFLOADED) return here.verifyAll(checks)
-      const judged = await elsewhere.judge([...unknown.values()]).catch(() => null)
-      if (judged === null) return here.verifyAll(checks)
-      const verdicts = new Map([...unknown.keys()].map((name, i) => [name, judged[i] === true]))
-      for (const [name, verdict] of verdicts) cache.set(name, verdict)
+      if (uncached.size < MIN_OFFLOADED_CHECKS) return here.verifyAll(checks)
+      const results = await elsewhere.verifyBatch([...uncached.values()]).catch(() => null)
+      if (results === null) return here.verifyAll(checks)
+      const verdicts = new Map([...uncached.keys()].map((key, i) => [key, results[i] === true]))
+      for (const [key, verdict] of verdicts) cache.set(key, verdict)
       // Verdicts that were cached before the await may have been evicted since.
-      const known = names.map(name => (name === null ? false : (verdicts.get(name) ?? cache.get(name))))
+      const known = keys.map(key => (key === null ? false : (verdicts.get(key) ?? cache.get(key))))
       return known.every(verdict => verdict !== undefined) ? known : here.verifyAll(checks)
     }
   }
@@ -149,13 +149,13 @@ export function createPrefetch(options: VerifierOptions<AsyncFastVerifier>): (ch
   const { cache } = options
   const verifier = createAsyncVerifier(options)
   return async checks => {
-    const unknown = new Map<string, SignatureCheck>()
+    const uncached = new Map<string, SignatureCheck>()
     for (const check of checks) {
       if (!isWellFormed(check)) continue
       const key = cache.keyOf(check)
-      if (!cache.knows(key)) unknown.set(key, check)
+      if (!cache.has(key)) uncached.set(key, check)
     }
-    const distinct = [...unknown.values()]
-    for (let i = 0; i < distinct.length; i += PREFETCH_BATCH) await verifier.verifyAll(distinct.slice(i, i + PREFETCH_BATCH))
+    const distinct = [...uncached.values()]
+    for (let i = 0; i < distinct.length; i += PREFETCH_BATCH_SIZE) await verifier.verifyAll(distinct.slice(i, i + PREFETCH_BATCH_SIZE))
   }
 }

@@ -90,7 +90,7 @@ function slowEquationsHold(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint
   return toHex(slowChallenge(publicKey, [h, gamma, u, v])) === toHex(proof.slice(32, 48))
 }
 
-interface Cheat {
+interface CraftedProofOptions {
   /**
    * The key that is presented to the verifier. It encodes [scalar]B, optionally plus a small-order
    * point.
@@ -105,18 +105,18 @@ interface Cheat {
    * The challenge must be a multiple of this. A multiple of 8 cancels small-order components in the
    * equations.
    */
-  challengeDividedBy?: bigint
+  challengeDivisor?: bigint
 }
 
 /**
  * Creates a proof as a malicious key holder would, deviating from the RFC as the options specify.
  */
-function cheat(alpha: Uint8Array, { publicKey, scalar, extra = Point.ZERO, nonce = 1n, challengeDividedBy = 1n }: Cheat): Uint8Array {
+function craftProof(alpha: Uint8Array, { publicKey, scalar, extra = Point.ZERO, nonce = 1n, challengeDivisor = 1n }: CraftedProofOptions): Uint8Array {
   const { h } = slowHashToCurve(publicKey, alpha)
   const gamma = h.multiply(scalar, false).add(extra)
   for (let k = nonce; ; k++) {
     const c = slowChallenge(publicKey, [h, gamma, Point.BASE.multiply(k, false), h.multiply(k, false)])
-    if (number(c) % challengeDividedBy === 0n) return concat(gamma.toBytes(), c, littleEndian((k + number(c) * scalar) % L, 32))
+    if (number(c) % challengeDivisor === 0n) return concat(gamma.toBytes(), c, littleEndian((k + number(c) * scalar) % L, 32))
   }
 }
 
@@ -250,9 +250,9 @@ describe('VRF verification of corrupted data', () => {
     const proof = fc.oneof(
       anything,
       fc.uint8Array({ minLength: VRF_PROOF_BYTES, maxLength: VRF_PROOF_BYTES }),
-      fc.uint8Array({ minLength: 47, maxLength: 47 }).map(rest => concat(PROOF.subarray(0, 32), rest, Uint8Array.of(0))),
+      fc.uint8Array({ minLength: 47, maxLength: 47 }).map(part => concat(PROOF.subarray(0, 32), part, Uint8Array.of(0))),
       fc.nat(VRF_PROOF_BYTES - 1).map(length => PROOF.subarray(0, length)),
-      anything.filter(rest => rest.length > 0).map(rest => concat(PROOF, rest))
+      anything.filter(part => part.length > 0).map(part => concat(PROOF, part))
     )
     fc.assert(
       fc.property(key, anything, proof, (publicKey, alpha, bytes) => {
@@ -269,7 +269,7 @@ describe('VRF output uniqueness', () => {
   it('gives the same output for a proof made with a different nonce', () => {
     fc.assert(
       fc.property(fc.bigInt(1n, L - 1n), nonce => {
-        const proof = cheat(ALPHA, { ...OWNER, nonce })
+        const proof = craftProof(ALPHA, { ...OWNER, nonce })
         expect(proof).not.toEqual(PROOF)
         expect(verifyVrf(KEY, ALPHA, proof)).toEqual(OUTPUT)
       }),
@@ -279,7 +279,7 @@ describe('VRF output uniqueness', () => {
 
   it('gives the same output when Gamma has a small-order component that the challenge cancels', () => {
     for (const extra of SMALL_ORDER.slice(1)) {
-      const hidden = cheat(ALPHA, { ...OWNER, extra, challengeDividedBy: 8n })
+      const hidden = craftProof(ALPHA, { ...OWNER, extra, challengeDivisor: 8n })
       expect(hidden.subarray(0, 32)).not.toEqual(PROOF.subarray(0, 32))
       expect(verifyVrf(KEY, ALPHA, hidden)).toEqual(OUTPUT)
       expect(vrfOutput(hidden)).toEqual(OUTPUT)
@@ -289,7 +289,7 @@ describe('VRF output uniqueness', () => {
   it('does not let the holder of a mixed-order key choose between outputs', () => {
     const mixed = Point.fromBytes(KEY, false).add(SMALL_ORDER[1]!).toBytes()
     expect(isAcceptableKey(mixed)).toBe(true)
-    const proofs = SMALL_ORDER.map(extra => cheat(ALPHA, { ...OWNER, publicKey: mixed, extra, challengeDividedBy: 8n }))
+    const proofs = SMALL_ORDER.map(extra => craftProof(ALPHA, { ...OWNER, publicKey: mixed, extra, challengeDivisor: 8n }))
     expect(new Set(proofs.map(toHex)).size).toBe(8)
     const outputs = proofs.map(proof => verifyVrf(mixed, ALPHA, proof))
     expect(outputs).not.toContain(null)
@@ -298,9 +298,9 @@ describe('VRF output uniqueness', () => {
 
   it('rejects a proof whose Gamma differs by more than a small-order point', () => {
     const other = { publicKey: KEY, scalar: OWNER.scalar + 1n }
-    expect(verifyVrf(KEY, ALPHA, cheat(ALPHA, other))).toBeNull()
-    expect(verifyVrf(KEY, ALPHA, cheat(ALPHA, { ...OWNER, extra: Point.BASE }))).toBeNull()
-    expect(verifyVrf(KEY, ALPHA, cheat(ALPHA, { ...OWNER, extra: slowHashToCurve(KEY, ALPHA).h }))).toBeNull()
+    expect(verifyVrf(KEY, ALPHA, craftProof(ALPHA, other))).toBeNull()
+    expect(verifyVrf(KEY, ALPHA, craftProof(ALPHA, { ...OWNER, extra: Point.BASE }))).toBeNull()
+    expect(verifyVrf(KEY, ALPHA, craftProof(ALPHA, { ...OWNER, extra: slowHashToCurve(KEY, ALPHA).h }))).toBeNull()
   })
 })
 
@@ -320,8 +320,8 @@ describe('VRF rejections required by RFC 9381', () => {
   })
 
   it('rejects a proof with missing or extra bytes, including zeros that leave s unchanged', () => {
-    const [zero, rest] = [Uint8Array.of(0), PROOF.subarray(0, 79)]
-    for (const bytes of [concat(PROOF, zero), concat(PROOF, new Uint8Array(32)), concat(zero, PROOF), concat(zero, rest), rest, new Uint8Array()]) {
+    const [zero, part] = [Uint8Array.of(0), PROOF.subarray(0, 79)]
+    for (const bytes of [concat(PROOF, zero), concat(PROOF, new Uint8Array(32)), concat(zero, PROOF), concat(zero, part), part, new Uint8Array()]) {
       expect(verifyVrf(KEY, ALPHA, bytes)).toBeNull()
       if (bytes.length !== VRF_PROOF_BYTES) expect(vrfOutput(bytes)).toBeNull()
     }
@@ -330,7 +330,7 @@ describe('VRF rejections required by RFC 9381', () => {
   it('rejects every encoding of a small-order key, although the forged proof satisfies the equations', () => {
     expect(SMALL_ORDER_BYTES.length).toBe(14)
     for (const publicKey of SMALL_ORDER_BYTES) {
-      const forged = cheat(ALPHA, { publicKey, scalar: 0n, challengeDividedBy: 8n })
+      const forged = craftProof(ALPHA, { publicKey, scalar: 0n, challengeDivisor: 8n })
       expect(slowEquationsHold(publicKey, ALPHA, forged)).toBe(true)
       expect(verifyVrf(publicKey, ALPHA, forged)).toBeNull()
     }
@@ -339,7 +339,7 @@ describe('VRF rejections required by RFC 9381', () => {
   it('decodes a small-order Gamma as the RFC specifies, but rejects the proof for a real key', () => {
     const identityOutput = Uint8Array.from(frame(3, Point.ZERO.toBytes()))
     for (const gamma of SMALL_ORDER) {
-      const forged = cheat(ALPHA, { publicKey: KEY, scalar: 0n, extra: gamma, challengeDividedBy: 8n })
+      const forged = craftProof(ALPHA, { publicKey: KEY, scalar: 0n, extra: gamma, challengeDivisor: 8n })
       expect(forged.subarray(0, 32)).toEqual(gamma.toBytes())
       expect(vrfOutput(forged)).toEqual(identityOutput)
       expect(verifyVrf(KEY, ALPHA, forged)).toBeNull()

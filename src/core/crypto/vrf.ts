@@ -18,7 +18,7 @@
 import { equalBytes } from '../bytes'
 import { curve } from './curve'
 import { POINT_BYTES } from './points'
-import { GROUP_ORDER, toNumber } from './scalars'
+import { GROUP_ORDER, bytesToBigInt } from './scalars'
 import { CHALLENGE_BYTES, challengeOf, hashToCurve, outputOf } from './vrfSuite'
 
 /** Length of a proof Gamma ‖ c ‖ s, in bytes: 32 + 16 + 32. */
@@ -39,7 +39,7 @@ interface Proof {
 function splitProof(proof: Uint8Array): Proof | null {
   if (proof.length !== VRF_PROOF_BYTES) return null
   const s = proof.subarray(POINT_BYTES + CHALLENGE_BYTES)
-  if (toNumber(s) >= GROUP_ORDER) return null
+  if (bytesToBigInt(s) >= GROUP_ORDER) return null
   return { gamma: proof.subarray(0, POINT_BYTES), c: proof.subarray(POINT_BYTES, POINT_BYTES + CHALLENGE_BYTES), s }
 }
 

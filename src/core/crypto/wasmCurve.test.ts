@@ -2,35 +2,35 @@ import fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER } from '../testing/edwards'
 import { curve } from './curve'
-import { createSigner, holdsPlainly } from './ed25519'
+import { createSigner, verifyCofactorless } from './ed25519'
 import { createInsecureSigner } from './insecureSigner'
 import { NOBLE_CURVE } from './publicCurve'
-import { numberBytes, toNumber } from './scalars'
+import { bigIntToBytes, bytesToBigInt } from './scalars'
 import { verifyVrf } from './vrf'
 import { MAX_KEY_TABLES } from './wasmCurve'
 
 const seeds = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
 it('round-trips scalars through little-endian bytes', () => {
-  fc.assert(fc.property(fc.bigInt({ min: 0n, max: 2n ** 256n - 1n }), number => toNumber(numberBytes(number)) === number))
-  expect([...numberBytes(0x0102n)].slice(0, 3)).toEqual([2, 1, 0])
+  fc.assert(fc.property(fc.bigInt({ min: 0n, max: 2n ** 256n - 1n }), number => bytesToBigInt(bigIntToBytes(number)) === number))
+  expect([...bigIntToBytes(0x0102n)].slice(0, 3)).toEqual([2, 1, 0])
 })
 
 describe('the WebAssembly curve', () => {
   it('accepts a signature only under its own key, also after key tables were evicted', () => {
     const message = Uint8Array.of(1)
-    const signers = Array.from({ length: MAX_KEY_TABLES + 20 }, (_, i) => createInsecureSigner(numberBytes(BigInt(i))))
+    const signers = Array.from({ length: MAX_KEY_TABLES + 20 }, (_, i) => createInsecureSigner(bigIntToBytes(BigInt(i))))
     const checks = signers.map(signer => ({ publicKey: signer.publicKey, message, signature: signer.sign(message) }))
-    expect([...checks, ...checks.toReversed(), ...checks].filter(check => !holdsPlainly(check))).toEqual([])
+    expect([...checks, ...checks.toReversed(), ...checks].filter(check => !verifyCofactorless(check))).toEqual([])
     const swapped = checks.slice(0, 20).map((check, i) => ({ ...check, publicKey: checks[i + MAX_KEY_TABLES].publicKey }))
-    expect(swapped.filter(holdsPlainly)).toEqual([])
+    expect(swapped.filter(verifyCofactorless)).toEqual([])
   })
 
   it('agrees with the library on valid, small-order, mixed-order and malformed points', () => {
     expect(curve).not.toBe(NOBLE_CURVE)
     const mixed = SMALL_ORDER.map((torsion, i) => encode(add(multiply(BASE, BigInt(i + 1)), torsion)))
     const points = [...SMALL_ORDER.flatMap(encodings), ...mixed, ...fc.sample(seeds, { seed: 1, numRuns: 30 }), new Uint8Array(31), new Uint8Array(33)]
-    const scalars = [0n, 1n, L - 1n, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: 2, numRuns: 8 })].map(numberBytes)
+    const scalars = [0n, 1n, L - 1n, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: 2, numRuns: 8 })].map(bigIntToBytes)
     points.forEach((p, i) => {
       const [s, c, q] = [scalars[i % scalars.length], scalars[(3 * i + 1) % scalars.length], mixed[i % mixed.length]]
       const results = each => [
@@ -70,13 +70,13 @@ describe('with a stubbed WebAssembly global', () => {
     vi.resetModules()
   })
 
-  function refuse() {
+  function throwOutOfMemory() {
     throw new RangeError('Out of memory')
   }
 
   it.each([
     ['missing', undefined],
-    ['unable to start', { Module: WebAssembly.Module, Instance: refuse }]
+    ['unable to start', { Module: WebAssembly.Module, Instance: throwOutOfMemory }]
   ])('signs, proves and verifies identically when WebAssembly is %s', async (_, webAssembly) => {
     const loaded = await loadWith(webAssembly)
     const { publicKey } = signer

@@ -1,6 +1,6 @@
 /** `PublicCurve` on our own WebAssembly field arithmetic, with cached tables for known keys. */
 import { toHex } from '../bytes'
-import { clearCofactor, decodeBasePoint, decodePoint, encodePoint, Multiples, newPoint, subtractPoint } from './points'
+import { clearCofactor, decodeBasePoint, decodePoint, encodePoint, MultiplesTable, newPoint, subtractPoint } from './points'
 import type { PublicCurve } from './publicCurve'
 
 /**
@@ -16,21 +16,21 @@ const BASE_ROWS = 32
 /** Call once, and only if `HAS_WASM_FIELD`: the tables occupy the field's memory permanently. */
 export function createWasmCurve(): PublicCurve {
   const [left, right] = [newPoint(), newPoint()]
-  const base = new Multiples(BASE_ROWS).fill(decodeBasePoint(left))
-  const [first, second] = [new Multiples(1), new Multiples(1)]
+  const base = new MultiplesTable(BASE_ROWS).fill(decodeBasePoint(left))
+  const [first, second] = [new MultiplesTable(1), new MultiplesTable(1)]
   /** Ordered from least to most recently used. */
-  const keyTables = new Map<string, Multiples>()
+  const keyTables = new Map<string, MultiplesTable>()
 
   const isAcceptableKey = (publicKey: Uint8Array): boolean => decodePoint(left, publicKey) && clearCofactor(left)
 
-  function freeTable(): Multiples {
-    if (keyTables.size < MAX_KEY_TABLES) return new Multiples(KEY_ROWS)
+  function freeTable(): MultiplesTable {
+    if (keyTables.size < MAX_KEY_TABLES) return new MultiplesTable(KEY_ROWS)
     const [name, table] = keyTables.entries().next().value!
     keyTables.delete(name)
     return table
   }
 
-  function tableOfKey(publicKey: Uint8Array): Multiples | null {
+  function tableOfKey(publicKey: Uint8Array): MultiplesTable | null {
     const name = toHex(publicKey)
     let table = keyTables.get(name)
     if (table === undefined) {
@@ -43,7 +43,7 @@ export function createWasmCurve(): PublicCurve {
     return table
   }
 
-  function difference(s: Uint8Array, p: Multiples, c: Uint8Array, q: Multiples): Uint8Array {
+  function difference(s: Uint8Array, p: MultiplesTable, c: Uint8Array, q: MultiplesTable): Uint8Array {
     subtractPoint(p.times(left, s), q.times(right, c))
     return encodePoint(left)
   }

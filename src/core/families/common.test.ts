@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createNetwork, signerAt } from '../testing/network'
-import { firstOpenRank, lineOn, lowestTicketFirst, MAX_RANK, slotAfterAnchor } from './common'
+import { firstOpenRank, createRankLookup, lowestTicketFirst, MAX_RANK, slotAfterAnchor } from './common'
 import type { RoundClock } from './family'
 
 const ANCHOR = 1_000_000
@@ -39,16 +39,16 @@ describe('createRankLookup (R1)', () => {
 
   it('assigns each rank to exactly one agent and returns each agent’s next rank from a given start', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: keys.length }), fc.nat(50), fc.oneof(fc.nat(100), fc.constant(MAX_RANK)), (ranked, from, open) => {
-        const line = lineOn(state, lowestTicketFirst(state.chain.previousSeed, keys.slice(0, ranked)), from)
-        const first = Math.max(from, Math.min(open, MAX_RANK - 4 * keys.length))
+      fc.property(fc.integer({ min: 1, max: keys.length }), fc.nat(50), fc.oneof(fc.nat(100), fc.constant(MAX_RANK)), (ranked, from, minRank) => {
+        const lookup = createRankLookup(state, lowestTicketFirst(state.chain.previousSeed, keys.slice(0, ranked)), from)
+        const first = Math.max(from, Math.min(minRank, MAX_RANK - 4 * keys.length))
         const next = new Map<Uint8Array, number>()
         for (let rank = first; rank < first + 4 * keys.length; rank++) {
-          const holders = keys.filter(key => line(key, rank) === rank)
+          const holders = keys.filter(key => lookup(key, rank) === rank)
           if (rank <= MAX_RANK - 4 * keys.length) expect(holders).toHaveLength(1)
           for (const key of holders) if (!next.has(key)) next.set(key, rank)
         }
-        expect(keys.map(key => line(key, open))).toEqual(keys.map(key => next.get(key)))
+        expect(keys.map(key => lookup(key, minRank))).toEqual(keys.map(key => next.get(key)))
       })
     )
   })

@@ -2,7 +2,7 @@
  * Proposer ranking, slot timing and payout helpers that most families share. A family that needs
  * different behaviour provides its own.
  */
-import { compareBytes, equalBytes, hexOf } from '../bytes'
+import { compareBytes, equalBytes, cachedHex } from '../bytes'
 import { taggedHash } from '../crypto/hash'
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -15,7 +15,7 @@ import { gridTimestamp } from './grid'
 
 export const NO_CLAIM = new Uint8Array(0)
 
-const isUnpunished = ({ status }: AgentRecord): boolean => status !== AGENT_PENALISED
+const isUnpenalised = ({ status }: AgentRecord): boolean => status !== AGENT_PENALISED
 
 /**
  * Returns the agents that are alive. A chain must be able to resume after every heartbeat has
@@ -27,10 +27,10 @@ const isUnpunished = ({ status }: AgentRecord): boolean => status !== AGENT_PENA
  */
 export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const agents = expectedAgents(parent)
-  const alive = agents.filter(parent.hereAt(parent.height + 1, ttl))
+  const alive = agents.filter(parent.presencePredicate(parent.height + 1, ttl))
   if (alive.length > 0) return alive
-  const last = agents.filter(isUnpunished)
-  return last.length > 0 ? last : parent.agents().filter(isUnpunished)
+  const last = agents.filter(isUnpenalised)
+  return last.length > 0 ? last : parent.agents().filter(isUnpenalised)
 }
 
 /** The highest rank, because a header stores its rank as a u32. */
@@ -86,9 +86,9 @@ export function rankIn(ranking: readonly RankedProposer[], publicKey: Uint8Array
  * The agents that come after those the family ranks. `positionOf` returns -1 for an agent that is
  * not among them.
  */
-interface Others {
+interface LastResort {
   readonly count: number
-  placeOf(publicKey: Uint8Array): number
+  positionOf(publicKey: Uint8Array): number
 }
 
 /**
@@ -97,52 +97,52 @@ interface Others {
  * agents. The others follow in registration order, so that a key cannot be chosen to obtain a
  * better position.
  */
-function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): Others {
-  return parent.knowsAttendance ? byRegistry(parent, ranked) : byCount(parent, ranked)
+function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
+  return parent.knowsAttendance ? lastResortByRegistryIndex(parent, ranked) : lastResortByFullScan(parent, ranked)
 }
 
 /**
  * Positions each non-validator by its registry index, leaving gaps for agents that have no turn
  * here. A lookup therefore does not need the records of other non-validators.
  */
-function byRegistry(parent: WorldState, ranked: readonly RankedProposer[]): Others {
+function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
-  const waiting = validators.filter(key => rankIn(ranked, key) === null && parent.agent(key)?.status !== AGENT_PENALISED)
-  const first = lowestTicketFirst(parent.chain.previousSeed, waiting)
+  const unranked = validators.filter(key => rankIn(ranked, key) === null && parent.agent(key)?.status !== AGENT_PENALISED)
+  const first = lowestTicketFirst(parent.chain.previousSeed, unranked)
   return {
     count: first.length + parent.agentCount,
-    placeOf(publicKey) {
-      const among = rankIn(first, publicKey)
-      const place = among === null ? parent.place(publicKey) : null
-      if (place === null || parent.agentAt(place).status === AGENT_PENALISED) return among ?? -1
-      return first.length + place
+    positionOf(publicKey) {
+      const validatorPosition = rankIn(first, publicKey)
+      const position = validatorPosition === null ? parent.positionOf(publicKey) : null
+      if (position === null || parent.agentAt(position).status === AGENT_PENALISED) return validatorPosition ?? -1
+      return first.length + position
     }
   }
 }
 
-function byCount(parent: WorldState, ranked: readonly RankedProposer[]): Others {
-  const named = new Set(ranked.map(({ publicKey }) => hexOf(publicKey)))
+function lastResortByFullScan(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
+  const rankedKeys = new Set(ranked.map(({ publicKey }) => cachedHex(publicKey)))
   const { weights } = parent.currentSet
   const validators: Uint8Array[] = []
   const others: Uint8Array[] = []
   for (const { publicKey, status } of parent.agents()) {
-    const key = hexOf(publicKey)
-    if (status !== AGENT_PENALISED && !named.has(key)) (weights.has(key) ? validators : others).push(publicKey)
+    const key = cachedHex(publicKey)
+    if (status !== AGENT_PENALISED && !rankedKeys.has(key)) (weights.has(key) ? validators : others).push(publicKey)
   }
   const keys = [...lowestTicketFirst(parent.chain.previousSeed, validators).map(({ publicKey }) => publicKey), ...others]
-  return { count: keys.length, placeOf: publicKey => keys.findIndex(key => equalBytes(key, publicKey)) }
+  return { count: keys.length, positionOf: publicKey => keys.findIndex(key => equalBytes(key, publicKey)) }
 }
 
 /** Returns the first of start, start + step, start + 2 · step, … that is at least `min`. */
-function nextInSteps(start: number, step: number, least: number): number {
-  return start + Math.max(0, Math.ceil((least - start) / step)) * step
+function nextInSteps(start: number, step: number, min: number): number {
+  return start + Math.max(0, Math.ceil((min - start) / step)) * step
 }
 
 /**
  * Returns an agent's first rank at or above `minRank` (default 0), or null if the agent is
  * penalised or unregistered. An agent holds rank r exactly when `lookup(agent, r)` returns r.
  */
-type Line = (publicKey: Uint8Array, open?: number) => number | null
+type RankLookup = (publicKey: Uint8Array, minRank?: number) => number | null
 
 /**
  * Gives every unpenalised agent a turn (R1). The agents that the family ranks come first, and the
@@ -156,23 +156,23 @@ type Line = (publicKey: Uint8Array, open?: number) => number | null
  * @param ranked best first; must not be empty while any agent is unpenalised
  * @param from the first rank to assign
  */
-export function lineOn(parent: WorldState, ranked: readonly RankedProposer[], from = 0): Line {
-  let others: Others | null = null
+export function createRankLookup(parent: WorldState, ranked: readonly RankedProposer[], from = 0): RankLookup {
+  let others: LastResort | null = null
   // An agent's next turn is at most four ranks per agent away, so this keeps it within MAX_RANK.
-  const latest = MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
-  return (publicKey, open = 0) => {
-    const least = Math.max(0, Math.min(open, latest) - from)
-    const place = rankIn(ranked, publicKey)
-    if (place !== null && place >= least) return from + place
+  const maxStartRank = MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
+  return (publicKey, minRank = 0) => {
+    const min = Math.max(0, Math.min(minRank, maxStartRank) - from)
+    const position = rankIn(ranked, publicKey)
+    if (position !== null && position >= min) return from + position
     others ??= lastResort(parent, ranked)
-    const guests = Math.min(ranked.length, others.count)
-    const lap = ranked.length + guests
-    if (place !== null) return from + nextInSteps(place, lap, least)
-    const other = others.placeOf(publicKey)
+    const lastResortPerLap = Math.min(ranked.length, others.count)
+    const lap = ranked.length + lastResortPerLap
+    if (position !== null) return from + nextInSteps(position, lap, min)
+    const other = others.positionOf(publicKey)
     if (other === -1) return null
-    const passed = Math.floor(least / lap) * guests + Math.max(0, (least % lap) - ranked.length)
+    const passed = Math.floor(min / lap) * lastResortPerLap + Math.max(0, (min % lap) - ranked.length)
     const turn = nextInSteps(other, others.count, passed)
-    return from + Math.floor(turn / guests) * lap + ranked.length + (turn % guests)
+    return from + Math.floor(turn / lastResortPerLap) * lap + ranked.length + (turn % lastResortPerLap)
   }
 }
 
@@ -186,11 +186,11 @@ export function checkKnownRank(rank: number | null, header: Header): Failure | n
 }
 
 /** Wraps `compute` so that it runs once per parent state. */
-export function perParent<T>(compute: (parent: WorldState) => T): (parent: WorldState) => T {
-  const known = new WeakMap<WorldState, { value: T }>()
+export function cachePerParent<T>(compute: (parent: WorldState) => T): (parent: WorldState) => T {
+  const cache = new WeakMap<WorldState, { value: T }>()
   return parent => {
-    let found = known.get(parent)
-    if (found === undefined) known.set(parent, (found = { value: compute(parent) }))
+    let found = cache.get(parent)
+    if (found === undefined) cache.set(parent, (found = { value: compute(parent) }))
     return found.value
   }
 }
@@ -237,7 +237,7 @@ export function familyDefaults(config: ChainConfig, genesis: Genesis) {
     compact: false,
     heartbeatTtl: genesis.heartbeatTtl,
     producersAsk: false,
-    patienceSlots: 0,
+    graceSlots: 0,
     deadlineMs: 30_000,
     tasteSlots: 0,
     compare: (a: Header, b: Header): number => a.rank - b.rank,

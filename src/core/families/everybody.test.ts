@@ -18,13 +18,13 @@ const RULES = FAMILIES.flatMap(module => module.modes.map((name, mode) => [modul
  * Creates a network in which only the founders in `plotters` have a plot. Only spacetime uses
  * plots.
  */
-function room(family: string, mode = 0, plotters: readonly number[] = []): TestNetwork {
+function createRoom(family: string, mode = 0, plotters: readonly number[] = []): TestNetwork {
   const plots = plotters.map(number => plotOf(signerAt(number).publicKey, number, 32))
   return createNetwork(FOUNDERS, { config: familyModule(family)!.defaultConfig(mode), heartbeatTtl: 16, plots })
 }
 
 /** Returns the genesis state with `change` applied, to stand in for a different history. */
-function changed({ tree }: TestNetwork, change: (edit: StateEdit) => void): WorldState {
+function editGenesisState({ tree }: TestNetwork, change: (edit: StateEdit) => void): WorldState {
   const edit = tree.final.state!.edit()
   change(edit)
   return edit.finish()
@@ -70,10 +70,10 @@ const history = fc.record({
 
 describe('turns of unpenalised agents (R1)', () => {
   it.each(RULES)('%s, %s: gives every unpenalised agent a distinct, valid turn after any history', (name, _, mode) => {
-    const networks = [room(name, mode), room(name, mode, [0, 1, 2])]
+    const networks = [createRoom(name, mode), createRoom(name, mode, [0, 1, 2])]
     fc.assert(
       fc.property(history, fc.constantFrom(...networks), ({ height, lateMs, agents }, network) => {
-        const state = changed(network, edit => {
+        const state = editGenesisState(network, edit => {
           edit.chain.height = height
           for (const [i, change] of agents.entries()) edit.update(signerAt(i).publicKey, change)
         })
@@ -88,8 +88,8 @@ describe('turns of unpenalised agents (R1)', () => {
         for (const [i, header] of headers.entries()) if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
         // Last-resort agents come after all ranked agents and are never charged for a missed turn.
         const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
-        const owing = family.pool?.(state).map(toHex) ?? ranked
-        for (const header of headers) expect(owing).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
+        const accountable = family.pool?.(state).map(toHex) ?? ranked
+        for (const header of headers) expect(accountable).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
         if (lateMs === 0) expect(headers.slice(0, ranked.length).map(({ proposer }) => toHex(proposer))).toEqual(headers.length === 0 ? [] : ranked)
       }),
       { numRuns: 60 }
@@ -99,7 +99,7 @@ describe('turns of unpenalised agents (R1)', () => {
 
 describe('situations that could halt a room permanently', () => {
   const waitsIn = (network: TestNetwork, changes: Partial<AgentRecord>[], height = 1) => {
-    const state = changed(network, edit => {
+    const state = editGenesisState(network, edit => {
       edit.chain.height = height
       for (let i = 0; i < FOUNDERS; i++) edit.update(signerAt(i).publicKey, changes[i] ?? { status: AGENT_PENALISED })
     })
@@ -107,7 +107,7 @@ describe('situations that could halt a room permanently', () => {
   }
 
   it('chaos: lets other agents propose when the only registered producer is offline', () => {
-    const [first, ...others] = waitsIn(room('chaos'), [{ producer: 1 }, { producer: 0 }, { producer: 0 }, { producer: 0 }])
+    const [first, ...others] = waitsIn(createRoom('chaos'), [{ producer: 1 }, { producer: 0 }, { producer: 0 }, { producer: 0 }])
     expect(first).toBe(0)
     // Seven slots are reserved for validators that delay their vote on the producer's blocks.
     expect(Math.min(...others)).toBe(1 + 7)
@@ -118,12 +118,12 @@ describe('situations that could halt a room permanently', () => {
     ['has left', AGENT_LEFT],
     ['is inactive', AGENT_INACTIVE]
   ])('vision: lets the only member propose although it %s', (_, status) => {
-    expect(waitsIn(room('vision'), [{ status }])[0]).toBeLessThan(1)
+    expect(waitsIn(createRoom('vision'), [{ status }])[0]).toBeLessThan(1)
   })
 
   it('vision: lets newcomers propose when all agents old enough to be drawn are offline', () => {
     const newcomer = { registeredAt: 30, lastHeartbeat: 40 }
-    const waits = waitsIn(room('vision'), [{ lastHeartbeat: 40 }, newcomer, newcomer, newcomer], 40)
+    const waits = waitsIn(createRoom('vision'), [{ lastHeartbeat: 40 }, newcomer, newcomer, newcomer], 40)
     expect(waits[0]).toBeLessThan(1)
     expect(Math.max(...waits)).toBeLessThan(16)
   })
@@ -132,16 +132,16 @@ describe('situations that could halt a room permanently', () => {
     ['with plots', [0, 1, 2, 3]],
     ['without plots', []]
   ])('spacetime %s: lets agents with expired heartbeats propose when the only live agent is offline', (_, plotters) => {
-    const network = room('spacetime', 0, plotters)
+    const network = createRoom('spacetime', 0, plotters)
     const waits = waitsIn(network, [{ lastHeartbeat: 17 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }], 17)
     expect(Math.max(...waits)).toBeLessThan(16 * 9 + 8)
   })
 
   it('spacetime without plots: ranks a key registered after the beacon was known behind all older keys', () => {
-    const network = room('spacetime')
+    const network = createRoom('spacetime')
     for (let registeredAt = 11; registeredAt + SETTLING_BLOCKS > 11 + 1; registeredAt--) {
       const ranks = Array.from({ length: FOUNDERS }, (_, chosen) => {
-        const state = changed(network, edit => {
+        const state = editGenesisState(network, edit => {
           edit.chain.height = 11
           edit.update(signerAt(chosen).publicKey, { registeredAt, lastHeartbeat: 11 })
         })

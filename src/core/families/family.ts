@@ -46,7 +46,7 @@ export interface Payout {
 }
 
 /** A header whose state root is still being computed. */
-export type PlacedHeader = Omit<Header, 'stateRoot'>
+export type PendingHeader = Omit<Header, 'stateRoot'>
 
 export interface Family {
   readonly name: string
@@ -70,7 +70,7 @@ export interface Family {
    * Slots that a healthy round may take before its first block can be voted for. They are added to
    * the wait after which a round counts as stalled.
    */
-  readonly patienceSlots: number
+  readonly graceSlots: number
   /**
    * Time after which the UI shows an undecided proposal as timed out. It has no effect on
    * consensus.
@@ -124,14 +124,14 @@ export interface Family {
    */
   payouts(parent: WorldState, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[]
   /** Returns the public keys of the agents that missed their turn before this block. */
-  missed(parent: WorldState, header: PlacedHeader): readonly Uint8Array[]
+  missed(parent: WorldState, header: PendingHeader): readonly Uint8Array[]
   /**
    * Returns the family's memory (the state it carries from block to block) when the family takes
    * effect.
    */
   initialMemory(state: WorldState): Uint8Array
   /** Returns the family's memory after this block, or null if it is unchanged. */
-  advance(parent: WorldState, header: PlacedHeader): Uint8Array | null
+  advance(parent: WorldState, header: PendingHeader): Uint8Array | null
   /**
    * Returns the public keys of all agents that may get a turn on `parent`, for display. If omitted,
    * the pool is all live agents.

@@ -4,25 +4,25 @@ import type { Header } from '../schema'
 import { PACE_RULES } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { createNetwork, TEST_TIME } from '../testing/network'
-import { checkGridTimestamp, firstPeriod, gridTimestamp } from './grid'
+import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from './grid'
 
 const SLOT_MS = 1200
 const DAY_MS = 86_400_000
 const networks = new Map([PACE_RULES - 1, PACE_RULES].map(schemaVersion => [schemaVersion, createNetwork(1, { schemaVersion })]))
 
 /** @param scheduledMs the block interval of a scheduled change whose epoch has not started yet */
-function stateAt(timestamp: number, version: number, decided: number | null = null): WorldState {
+function stateAt(timestamp: number, version: number, scheduledMs: number | null = null): WorldState {
   const state = networks.get(version)!.tree.final.state!
   const edit = state.edit()
   edit.view.blocks.chain.timestamp = timestamp
   edit.config = { ...state.config, slotMs: SLOT_MS }
-  if (decided !== null) edit.scheduled = { epoch: 9, config: { ...state.config, blockIntervalMs: decided } }
+  if (scheduledMs !== null) edit.scheduled = { epoch: 9, config: { ...state.config, blockIntervalMs: scheduledMs } }
   return edit.finish()
 }
 
 /** Returns the timestamp `hours` after 00:00 UTC on the day of TEST_TIME. */
 const day = (hours: number): number => Math.floor(TEST_TIME / DAY_MS) * DAY_MS + hours * 3_600_000
-const nextDaily = (hours: number, version: number) => (firstPeriod(0, DAY_MS, stateAt(day(hours), version)) - day(0)) / DAY_MS
+const nextDaily = (hours: number, version: number) => (firstGridTimestamp(0, DAY_MS, stateAt(day(hours), version)) - day(0)) / DAY_MS
 
 describe('firstGridTimestamp (R10)', () => {
   it('returns the next grid point after an off-grid parent, or the first one a full interval later before rules version 5', () => {
@@ -32,15 +32,15 @@ describe('firstGridTimestamp (R10)', () => {
 
   it('leaves at least one slot for the parent’s round', () => {
     const midnight = day(24)
-    expect(firstPeriod(0, DAY_MS, stateAt(midnight - SLOT_MS, PACE_RULES))).toBe(midnight)
-    expect(firstPeriod(0, DAY_MS, stateAt(midnight - SLOT_MS + 1, PACE_RULES))).toBe(midnight + DAY_MS)
+    expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS, PACE_RULES))).toBe(midnight)
+    expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS + 1, PACE_RULES))).toBe(midnight + DAY_MS)
   })
 
   it('applies a scheduled faster pace immediately, but not a slower one', () => {
-    const after = (decided: number, version: number) => firstPeriod(0, DAY_MS, stateAt(day(24), version, decided)) - day(24)
+    const after = (scheduledMs: number, version: number) => firstGridTimestamp(0, DAY_MS, stateAt(day(24), version, scheduledMs)) - day(24)
     expect(after(2000, PACE_RULES)).toBe(2000)
     expect(after(2000, PACE_RULES - 1)).toBe(DAY_MS)
-    expect(firstPeriod(TEST_TIME, 2000, stateAt(TEST_TIME + 4000, PACE_RULES, DAY_MS))).toBe(TEST_TIME + 6000)
+    expect(firstGridTimestamp(TEST_TIME, 2000, stateAt(TEST_TIME + 4000, PACE_RULES, DAY_MS))).toBe(TEST_TIME + 6000)
   })
 
   const moment = fc.record({
@@ -52,11 +52,11 @@ describe('firstGridTimestamp (R10)', () => {
 
   it('returns the earliest valid timestamp, which every punctual proposer uses', () => {
     fc.assert(
-      fc.property(moment, fc.nat(3 * DAY_MS), ({ intervalMs, decided, parentAt, version }, lateMs) => {
-        const parent = stateAt(parentAt, version, decided)
+      fc.property(moment, fc.nat(3 * DAY_MS), ({ intervalMs, decided: scheduledMs, parentAt, version }, lateMs) => {
+        const parent = stateAt(parentAt, version, scheduledMs)
         const accepts = (timestamp: number) => checkGridTimestamp(TEST_TIME, intervalMs, parent, { timestamp } as Header) === null
-        const first = firstPeriod(TEST_TIME, intervalMs, parent)
-        const periodMs = version >= PACE_RULES ? Math.min(intervalMs, decided ?? intervalMs) : intervalMs
+        const first = firstGridTimestamp(TEST_TIME, intervalMs, parent)
+        const periodMs = version >= PACE_RULES ? Math.min(intervalMs, scheduledMs ?? intervalMs) : intervalMs
         expect(first).toBeGreaterThan(parentAt)
         expect(gridTimestamp(TEST_TIME, intervalMs, parent, first), 'a proposer at the start of the round uses the first grid point').toBe(first)
         expect(accepts(first)).toBe(true)
@@ -72,7 +72,7 @@ describe('firstGridTimestamp (R10)', () => {
     fc.assert(
       fc.property(moment, fc.nat(1000), ({ intervalMs, version }, periods) => {
         const parentAt = TEST_TIME + periods * intervalMs
-        expect(firstPeriod(TEST_TIME, intervalMs, stateAt(parentAt, version))).toBe(parentAt + intervalMs)
+        expect(firstGridTimestamp(TEST_TIME, intervalMs, stateAt(parentAt, version))).toBe(parentAt + intervalMs)
       })
     )
   })

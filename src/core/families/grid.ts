@@ -20,9 +20,9 @@ export function gridFloor(origin: number, intervalMs: number, time: number): num
  * applies immediately instead of waiting for its epoch. This is safe because ranks, votes and
  * validator sets do not depend on the pace, so branches need not agree on it.
  */
-function periodOn(parent: WorldState, intervalMs: number): number {
-  const decided = parent.changesPaceAtOnce ? parent.scheduled : null
-  return Math.min(intervalMs, decided?.config.blockIntervalMs ?? intervalMs)
+function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
+  const scheduled = parent.changesPacePromptly ? parent.scheduled : null
+  return Math.min(intervalMs, scheduled?.config.blockIntervalMs ?? intervalMs)
 }
 
 /**
@@ -30,16 +30,16 @@ function periodOn(parent: WorldState, intervalMs: number): number {
  * pace, which can leave the parent off the grid. From rules version 5, the parent's round gets one
  * slot for delivery and voting, and the child takes the next grid point after that.
  */
-function leastGap(parent: WorldState, periodMs: number): number {
-  return parent.changesPaceAtOnce ? Math.min(periodMs, parent.config.slotMs) : periodMs
+function minGapMs(parent: WorldState, periodMs: number): number {
+  return parent.changesPacePromptly ? Math.min(periodMs, parent.config.slotMs) : periodMs
 }
 
 /**
  * Returns the earliest timestamp that a child of `parent` may have. The child's round starts then.
  */
-export function firstPeriod(origin: number, intervalMs: number, parent: WorldState): number {
-  const periodMs = periodOn(parent, intervalMs)
-  return gridFloor(origin, periodMs, parent.timestamp + leastGap(parent, periodMs) + periodMs - 1)
+export function firstGridTimestamp(origin: number, intervalMs: number, parent: WorldState): number {
+  const periodMs = effectivePeriodMs(parent, intervalMs)
+  return gridFloor(origin, periodMs, parent.timestamp + minGapMs(parent, periodMs) + periodMs - 1)
 }
 
 /**
@@ -47,11 +47,11 @@ export function firstPeriod(origin: number, intervalMs: number, parent: WorldSta
  * parent, or the current grid point if the chain has been idle.
  */
 export function gridTimestamp(origin: number, intervalMs: number, parent: WorldState, now: number): number {
-  return Math.max(firstPeriod(origin, intervalMs, parent), gridFloor(origin, periodOn(parent, intervalMs), now))
+  return Math.max(firstGridTimestamp(origin, intervalMs, parent), gridFloor(origin, effectivePeriodMs(parent, intervalMs), now))
 }
 
 export function checkGridTimestamp(origin: number, intervalMs: number, parent: WorldState, header: Header): Failure | null {
-  const periodMs = periodOn(parent, intervalMs)
-  if (header.timestamp < parent.timestamp + leastGap(parent, periodMs)) return fail('too-early', 'the block’s timestamp is too soon after its parent’s')
+  const periodMs = effectivePeriodMs(parent, intervalMs)
+  if (header.timestamp < parent.timestamp + minGapMs(parent, periodMs)) return fail('too-early', 'the block’s timestamp is too soon after its parent’s')
   return (header.timestamp - origin) % periodMs === 0 ? null : fail('off-grid', 'the block’s timestamp is not at the start of a period')
 }

@@ -3,7 +3,7 @@
  * family.
  */
 import { toHex } from '../bytes'
-import { decodeChecked, encode } from '../codec'
+import { decodeTrusted, encode } from '../codec'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ChainConfig } from '../schema'
@@ -20,9 +20,9 @@ import { vision } from './vision/rules'
 export const FAMILIES: readonly FamilyModule[] = [chaos, midnight, spacetime, vision]
 
 /** Returns all families, with spacetime taking its proofs of space from `proofs`. */
-export function familiesWith(proofs: ProofSource): readonly FamilyModule[] {
-  const outside = spacetimeWith(() => proofs)
-  return FAMILIES.map(module => (module.id === outside.id ? outside : module))
+export function familiesWithProofSource(proofs: ProofSource): readonly FamilyModule[] {
+  const replacement = spacetimeWith(() => proofs)
+  return FAMILIES.map(module => (module.id === replacement.id ? replacement : module))
 }
 
 export function familyModule(name: string): FamilyModule | null {
@@ -34,7 +34,7 @@ export function familyModule(name: string): FamilyModule | null {
  * @param config an active or default configuration of this family
  */
 export function parametersOf(module: FamilyModule, { parameters }: Pick<ChainConfig, 'parameters'>): Record<string, number> {
-  return decodeChecked(module.parameters, parameters)
+  return decodeTrusted(module.parameters, parameters)
 }
 
 /**
@@ -80,12 +80,12 @@ export type FamilyOf = (parent: WorldState) => Family
  *   passed `checkConfig`
  * @param modules the available families; override this to supply a different proof source
  */
-export function familiesOf(genesis: Genesis, modules: readonly FamilyModule[] = FAMILIES): FamilyOf {
+export function createFamilyResolver(genesis: Genesis, modules: readonly FamilyModule[] = FAMILIES): FamilyOf {
   const byState = new WeakMap<WorldState, Family>()
   const byConfig = new Map<string, Family>()
   return parent => {
-    const known = byState.get(parent)
-    if (known !== undefined) return known
+    const cached = byState.get(parent)
+    if (cached !== undefined) return cached
     const { config } = parent
     const key = toHex(encode(ChainConfig, config))
     let family = byConfig.get(key)

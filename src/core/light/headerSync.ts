@@ -11,7 +11,7 @@ import { equalBytes } from '../bytes'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
 import { inspectStateHeader, linkStateHeader } from './stateHeader'
-import type { Inspected, LightNetwork, TrustedState } from './stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from './stateHeader'
 import type { StateHeader } from './schema'
 
 /**
@@ -25,7 +25,7 @@ const MAX_PIVOTS = 40
  */
 const MAX_ANSWERS = 1024
 /** The greatest possible height. A query for it returns the peer's newest header. */
-const NEWEST = 0xffff_ffff
+const MAX_HEIGHT = 0xffff_ffff
 
 /**
  * Requests the highest stored state header in (above, height] or, if there is none, the lowest one
@@ -48,7 +48,7 @@ export interface SyncOutcome {
 export class HeaderSync {
   readonly #network: LightNetwork
   #trusted: TrustedState
-  readonly #pivots: Inspected[] = []
+  readonly #pivots: InspectedHeader[] = []
   readonly #steps: StateHeader[] = []
   #answers = 0
   #done = false
@@ -59,11 +59,11 @@ export class HeaderSync {
   }
 
   /** The next query to send, or null when the session is over. */
-  get wants(): HeaderQuery | null {
+  get nextQuery(): HeaderQuery | null {
     if (this.#done) return null
     const above = this.#trusted.height
     const nearest = this.#pivots.at(-1)
-    return { above, height: nearest === undefined ? NEWEST : above + Math.floor((nearest.state.height - above) / 2) }
+    return { above, height: nearest === undefined ? MAX_HEIGHT : above + Math.floor((nearest.state.height - above) / 2) }
   }
 
   /** The progress so far. It remains valid even if the session later fails. */
@@ -78,13 +78,13 @@ export class HeaderSync {
    *   is `unlinked` if the peer lacks an intermediate header, `useless-answer`, or a code from
    *   `inspectStateHeader` or `linkStateHeader`.
    */
-  take(answer: StateHeader | null): Result<'more' | 'done'> {
-    const result = this.#take(answer)
+  handleAnswer(answer: StateHeader | null): Result<'more' | 'done'> {
+    const result = this.#handleAnswer(answer)
     if (!result.ok || result.value === 'done') this.#done = true
     return result
   }
 
-  #take(answer: StateHeader | null): Result<'more' | 'done'> {
+  #handleAnswer(answer: StateHeader | null): Result<'more' | 'done'> {
     const nearest = this.#pivots.at(-1)
     if (answer === null) return nearest === undefined ? ok('done') : fail('unlinked', 'the peer has no intermediate header')
     if (++this.#answers > MAX_ANSWERS) return fail('useless-answer', 'too many answers')

@@ -12,9 +12,9 @@ import { HeaderSync } from './headerSync'
 import type { HeaderQuery } from './headerSync'
 import { StateHeader } from './schema'
 import { genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, makeStateHeader, trustCheckpoint, verifyStateHeader } from './stateHeader'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 /** Returns the answer that an honest peer would give. */
 function answerOf(headers: readonly StateHeader[], { above, height }: HeaderQuery): StateHeader | null {
@@ -26,11 +26,11 @@ function synchronise(chain: LightChain): { sync: HeaderSync; bytes: number; quer
   const sync = new HeaderSync(chain.network, genesisTrust(chain.genesis))
   let bytes = 0
   let queries = 0
-  for (let query = sync.wants; query !== null; query = sync.wants) {
+  for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
     const answer = answerOf(chain.headers, query)
     queries++
     if (answer !== null) bytes += encode(StateHeader, answer).length
-    expect(sync.take(answer)).toMatchObject({ ok: true })
+    expect(sync.handleAnswer(answer)).toMatchObject({ ok: true })
   }
   return { sync, bytes, queries }
 }
@@ -67,16 +67,16 @@ describe('state header verification', () => {
 
   it('rejects each kind of invalid certificate or validator set with its own error code (S3)', () => {
     const { certificate } = good
-    const refused = (header: StateHeader) => verifyStateHeader(light, trusted, header, verifier)
+    const verify = (header: StateHeader) => verifyStateHeader(light, trusted, header, verifier)
     const sign = (signers: Parameters<typeof certificateFor>[1], kind?: number) => certificateFor(network, signers, first, kind ?? VOTE_FINALISE)
-    expect(refused({ ...good, certificate: sign(network.signers.slice(0, 2)) })).toMatchObject({ code: 'certificate-weight' })
-    expect(refused({ ...good, certificate: sign([...network.signers, signerAt(77)]) })).toMatchObject({ code: 'certificate-stranger' })
-    expect(refused({ ...good, certificate: sign(network.signers, 1) })).toMatchObject({ code: 'bad-vote-kind' })
-    expect(refused({ ...good, certificate: { ...certificate, hash: new Uint8Array(32) } })).toMatchObject({ code: 'certificate-block' })
+    expect(verify({ ...good, certificate: sign(network.signers.slice(0, 2)) })).toMatchObject({ code: 'certificate-weight' })
+    expect(verify({ ...good, certificate: sign([...network.signers, signerAt(77)]) })).toMatchObject({ code: 'certificate-stranger' })
+    expect(verify({ ...good, certificate: sign(network.signers, 1) })).toMatchObject({ code: 'bad-vote-kind' })
+    expect(verify({ ...good, certificate: { ...certificate, hash: new Uint8Array(32) } })).toMatchObject({ code: 'certificate-block' })
     const other = { ...good.validators, lists: [good.validators.lists[0]!.map(entry => ({ ...entry, weight: 2 }))] }
-    expect(refused({ ...good, validators: other })).toMatchObject({ code: 'bad-branch' })
+    expect(verify({ ...good, validators: other })).toMatchObject({ code: 'bad-branch' })
     const forged = certificate.signatures.map(({ voter, signature }) => ({ voter, signature: signature.with(3, signature[3]! ^ 1) }))
-    expect(refused({ ...good, certificate: { ...certificate, signatures: forged } })).toMatchObject({ code: 'bad-signature' })
+    expect(verify({ ...good, certificate: { ...certificate, signatures: forged } })).toMatchObject({ code: 'bad-signature' })
   })
 
   it('trusts a header only if its block hash matches the trusted checkpoint', () => {
@@ -134,9 +134,9 @@ describe('HeaderSync', () => {
     // them.
     const sync = new HeaderSync(chain.network, trusted)
     let height = 97
-    for (let query = sync.wants; query !== null; query = sync.wants) {
+    for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
       while ((--height - 1) % 4 === 3) height--
-      const result = sync.take(forge(height))
+      const result = sync.handleAnswer(forge(height))
       if (!result.ok) expect(['different-set', 'useless-answer', 'unlinked']).toContain(result.code)
     }
     expect(sync.outcome).toMatchObject({ trusted, steps: [] })
@@ -156,11 +156,11 @@ describe('HeaderSync', () => {
   it('completes when the peer has nothing newer, and fails when it lacks an intermediate header', () => {
     const chain = createLightChain({ founders: 4, blocks: 400, changes: 2, replaced: 4 })
     const idle = new HeaderSync(chain.network, genesisTrust(chain.genesis))
-    expect(idle.take(null)).toEqual({ ok: true, value: 'done' })
+    expect(idle.handleAnswer(null)).toEqual({ ok: true, value: 'done' })
     const gap = new HeaderSync(chain.network, genesisTrust(chain.genesis))
-    expect(gap.take(chain.headers.at(-1)!)).toEqual({ ok: true, value: 'more' })
-    expect(gap.take(null)).toMatchObject({ code: 'unlinked' })
-    expect(gap.wants).toBeNull()
+    expect(gap.handleAnswer(chain.headers.at(-1)!)).toEqual({ ok: true, value: 'more' })
+    expect(gap.handleAnswer(null)).toMatchObject({ code: 'unlinked' })
+    expect(gap.nextQuery).toBeNull()
   })
 
   it('rejects a certificate signed by the old set after the set has changed (R9)', () => {

@@ -23,7 +23,7 @@ const MAX_SETS_BRANCH = 16
 
 const Bytes32 = new ByteVectorType(32)
 /** A state holds the set of the next height plus the sets decided in advance. */
-const SETS = MAX_LOOKAHEAD_EPOCHS + 1
+const MAX_SETS = MAX_LOOKAHEAD_EPOCHS + 1
 
 /**
  * The validator sets of the coming epochs, without duplicates. `order[i]` is the index in `lists`
@@ -32,8 +32,8 @@ const SETS = MAX_LOOKAHEAD_EPOCHS + 1
  */
 export const PackedSets = new ContainerType({
   epoch: new UintNumberType(4),
-  lists: new ListCompositeType(ValidatorList, SETS),
-  order: new ListCompositeType(new ContainerType({ list: new UintNumberType(1) }), SETS)
+  lists: new ListCompositeType(ValidatorList, MAX_SETS),
+  order: new ListCompositeType(new ContainerType({ list: new UintNumberType(1) }), MAX_SETS)
 })
 export type PackedSets = ValueOf<typeof PackedSets>
 
@@ -66,12 +66,12 @@ export const StateHeaderReply = new ContainerType({ headers: new ListCompositeTy
 
 export function packSets({ epoch, sets }: ValidatorSets): PackedSets {
   const lists: PackedSets['lists'] = []
-  const places = new Map<string, number>()
+  const indices = new Map<string, number>()
   const order = sets.map(set => {
     const key = set.map(({ publicKey, weight }) => `${publicKey.join()}:${weight}`).join(';')
-    const place = places.get(key) ?? lists.push(set) - 1
-    places.set(key, place)
-    return { list: place }
+    const index = indices.get(key) ?? lists.push(set) - 1
+    indices.set(key, index)
+    return { list: index }
   })
   return { epoch, lists, order }
 }

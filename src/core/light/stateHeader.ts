@@ -8,15 +8,15 @@
  * least a third of one of them. In both cases an honest member of a real set has signed, and honest
  * members sign only the real chain.
  */
-import { equalBytes, hexOf } from '../bytes'
+import { equalBytes, cachedHex } from '../bytes'
 import { decode } from '../codec'
 import { certificateChecks, checkCertificate, inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
 import type { SyncVerifier } from '../crypto/verifier'
-import { genesisState, isNobody } from '../genesis'
+import { genesisState, isZeroKey } from '../genesis'
 import { memo } from '../memo'
-import { branchOf, placeOf, rootOfBranch } from '../proof/branch'
+import { branchOf, resolvePath, rootOfBranch } from '../proof/branch'
 import type { Path } from '../proof/branch'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
@@ -43,7 +43,7 @@ export interface LightNetwork {
 
 export function lightNetwork(genesis: Genesis): LightNetwork {
   const { epochLength, authority } = genesis
-  return { networkId: networkIdOf(genesis), epochLength, authority: isNobody(authority) ? null : authority }
+  return { networkId: networkIdOf(genesis), epochLength, authority: isZeroKey(authority) ? null : authority }
 }
 
 /** A block that the light client trusts to be final, and the validator sets in its state. */
@@ -67,7 +67,7 @@ export interface Checkpoint {
 }
 
 /** A state header that is self-consistent. Its signatures have not been verified yet. */
-export interface Inspected {
+export interface InspectedHeader {
   header: StateHeader
   state: TrustedState
   /** The set of the certified height, according to the header's own state. */
@@ -89,8 +89,8 @@ export interface Inspected {
 function pathTo(type: unknown, wanted: unknown): (string | number)[] | null {
   const { fields } = type as { fields?: Record<string, unknown> }
   for (const [name, field] of Object.entries(fields ?? {})) {
-    const rest = field === wanted ? [] : pathTo(field, wanted)
-    if (rest !== null) return [name, ...rest]
+    const subpath = field === wanted ? [] : pathTo(field, wanted)
+    if (subpath !== null) return [name, ...subpath]
   }
   return null
 }
@@ -98,7 +98,7 @@ function pathTo(type: unknown, wanted: unknown): (string | number)[] | null {
 /** The path of the validator sets within the state. */
 export const SETS_PATH: Path = pathTo(State, ValidatorSets) ?? []
 const SETS_GINDEX = (() => {
-  const place = placeOf(State, SETS_PATH)
+  const place = resolvePath(State, SETS_PATH)
   assert(place.ok, 'the state schema must contain the validator sets')
   return place.value.gindex
 })()
@@ -112,12 +112,12 @@ export const genesisTrust = memo((genesis: Genesis): TrustedState => {
   return { height: 0, hash: networkIdOf(genesis), stateRoot: state.root, timestamp: genesis.time, sets: state.sets }
 })
 
-const setsUnder = memo(({ view: { node } }: WorldState) => ({
+const setsProofOf = memo(({ view: { node } }: WorldState) => ({
   validators: packSets(ValidatorSets.tree_toValue(getNode(node, SETS_GINDEX))),
   branch: branchOf(node, SETS_GINDEX)
 }))
 
-const setsIn = memo((packed: StateHeader['validators']) => {
+const unpackedSetsOf = memo((packed: StateHeader['validators']) => {
   const sets = unpackSets(packed)
   return sets && { root: ValidatorSets.hashTreeRoot(sets), sets: sets.sets.map((entries, i) => validatorSet(sets.epoch + i, entries)) }
 })
@@ -139,13 +139,13 @@ export function makeStateHeader(
     header,
     descendants: [...descendants],
     certificate,
-    ...setsUnder(state),
+    ...setsProofOf(state),
     anchor: anchor === null ? [] : [anchor]
   }
 }
 
 /** Checks that a state header is self-consistent and collects the signatures to verify. */
-export function inspectStateHeader(network: LightNetwork, header: StateHeader): Result<Inspected> {
+export function inspectStateHeader(network: LightNetwork, header: StateHeader): Result<InspectedHeader> {
   const blocks = [header.header, ...header.descendants]
   for (const [i, block] of blocks.entries()) {
     const parent = blocks[i - 1]
@@ -160,7 +160,7 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
     return fail('certificate-block', 'the certificate is for another block')
   const order = inspectCertificate(certificate)
   if (order !== null) return order
-  const sets = setsIn(header.validators)
+  const sets = unpackedSetsOf(header.validators)
   if (sets === null) return fail('bad-sets', 'the validator sets are not packed canonically')
   const root = rootOfBranch(sets.root, SETS_GINDEX, header.branch)
   if (root === null || !equalBytes(root, header.header.stateRoot)) return fail('bad-branch', 'the Merkle branch of the validator sets does not match the state root')
@@ -181,13 +181,13 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
     header,
     state,
     signedBy,
-    signers: certificate.signatures.map(({ voter }) => hexOf(voter)),
+    signers: certificate.signatures.map(({ voter }) => cachedHex(voter)),
     anchor: anchor.value?.anchor ?? null,
     checks: [...certificateChecks(network.networkId, certificate), ...(anchor.value?.checks ?? [])]
   })
 }
 
-function inspectAnchor(network: LightNetwork, header: StateHeader): Result<{ anchor: Inspected['anchor']; checks: SignatureCheck[] } | null> {
+function inspectAnchor(network: LightNetwork, header: StateHeader): Result<{ anchor: InspectedHeader['anchor']; checks: SignatureCheck[] } | null> {
   const [transaction] = header.anchor
   if (transaction === undefined) return ok(null)
   if (transaction.kind !== TX_REANCHOR || network.authority === null || !equalBytes(transaction.sender, network.authority))
@@ -240,7 +240,7 @@ export interface Link {
  * with `different-set` if it contradicts a trusted set. `not-linked` means that it is either forged
  * or just too far ahead, so that code does not prove misbehaviour.
  */
-export function linkStateHeader(trusted: TrustedState, next: Inspected): Result<Link> {
+export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): Result<Link> {
   if (next.state.height <= trusted.height) return fail('not-later', `height ${next.state.height} is not above ${trusted.height}`)
   const known = setOf(trusted, next.signedBy.epoch)
   if (known !== null && equalSets(known, next.signedBy)) return ok({ kind: 'known-set', set: known, weight: weightIn(known, next.signers) })
@@ -265,10 +265,10 @@ export function verifyStateHeader(network: LightNetwork, trusted: TrustedState, 
   if (!inspected.ok) return inspected
   const link = linkStateHeader(trusted, inspected.value)
   if (!link.ok) return link
-  return badSignature(inspected.value, verifier) ?? ok(inspected.value.state)
+  return findBadSignature(inspected.value, verifier) ?? ok(inspected.value.state)
 }
 
-function badSignature({ checks }: Inspected, verifier: SyncVerifier): Failure | null {
+function findBadSignature({ checks }: InspectedHeader, verifier: SyncVerifier): Failure | null {
   const bad = checks.findIndex(check => !verifier.verify(check))
   return bad === -1 ? null : fail('bad-signature', `signature ${bad + 1} of ${checks.length}`)
 }

@@ -24,24 +24,24 @@ import {
 } from './recipe'
 import type { Layer, MemeContent, Recipe } from './recipe'
 import { TYPED_TEXT } from '../testing/typedText'
-import { textFault, tidyText } from './text'
+import { checkMemeText, sanitiseMemeText } from './text'
 
 const natural = (max: number) => fc.integer({ min: 0, max })
-const place = (kind: number) => ({
+const commonFields = (kind: number) => ({
   kind: fc.constant(kind),
   x: natural(2000),
   y: natural(2000),
   size: fc.integer({ min: LAYER_SIZES[kind]![0], max: LAYER_SIZES[kind]![1] }),
   colour: natural(PALETTE_SIZE - 1)
 })
-const shown = fc
+const validText = fc
   .string({ unit: 'grapheme', minLength: 1, maxLength: 40 })
-  .map(text => tidyText(`a${text}`, LAYER_TEXT_RULE))
-  .filter(text => textFault(text, LAYER_TEXT_RULE) === null)
-const text: fc.Arbitrary<Layer> = fc.record({ ...place(LAYER_TEXT), turn: natural(359), style: natural(TEXT_STYLES - 1), data: shown.map(utf8) })
-const sticker: fc.Arbitrary<Layer> = fc.record({ ...place(LAYER_STICKER), turn: natural(359), style: natural(255), data: fc.constant(new Uint8Array(0)) })
+  .map(text => sanitiseMemeText(`a${text}`, LAYER_TEXT_RULE))
+  .filter(text => checkMemeText(text, LAYER_TEXT_RULE) === null)
+const text: fc.Arbitrary<Layer> = fc.record({ ...commonFields(LAYER_TEXT), turn: natural(359), style: natural(TEXT_STYLES - 1), data: validText.map(utf8) })
+const sticker: fc.Arbitrary<Layer> = fc.record({ ...commonFields(LAYER_STICKER), turn: natural(359), style: natural(255), data: fc.constant(new Uint8Array(0)) })
 const stroke: fc.Arbitrary<Layer> = fc.record({
-  ...place(LAYER_STROKE),
+  ...commonFields(LAYER_STROKE),
   turn: fc.constant(0),
   style: fc.constant(0),
   data: fc.uint8Array({ minLength: 1, maxLength: 64 }).map(steps => Uint8Array.from([...steps, ...steps]))
@@ -65,7 +65,7 @@ const TYPICAL: Recipe = {
   ]
 }
 const drawn = (recipe: Recipe): MemeContent => ({ format: formatOf(recipe), recipe })
-const changed = (change: Partial<Layer>, at = 0): Recipe => ({
+const withLayerChange = (change: Partial<Layer>, at = 0): Recipe => ({
   ...TYPICAL,
   layers: TYPICAL.layers.map((layer, i) => (i === at ? { ...layer, ...change } : layer))
 })
@@ -80,8 +80,8 @@ describe('meme recipes', () => {
       fc.property(recipes, recipe => {
         const bytes = encodeContent(drawn(recipe))
         if (!bytes.ok) return expect(bytes.code).toBe('recipe-too-large')
-        const again = decodeContent(formatOf(recipe), bytes.value)
-        expect(again).toEqual({ ok: true, value: drawn(recipe) })
+        const decoded = decodeContent(formatOf(recipe), bytes.value)
+        expect(decoded).toEqual({ ok: true, value: drawn(recipe) })
       })
     )
   })
@@ -97,21 +97,21 @@ describe('meme recipes', () => {
     ['a fractional template number', { ...TYPICAL, template: 1.5 }],
     ['no template and no layers', { ...TYPICAL, template: 0, layers: [] }],
     ['too many layers', { ...TYPICAL, layers: Array.from({ length: MAX_LAYERS + 1 }, () => TYPICAL.layers[2]!) }],
-    ['an unknown layer kind', changed({ kind: 4 })],
-    ['a negative coordinate', changed({ x: -1 })],
-    ['a position far outside the canvas', changed({ y: 2001 })],
-    ['text below the minimum size', changed({ size: 23 })],
-    ['a rotation of 360 degrees', changed({ turn: 360 })],
-    ['an unknown text style', changed({ style: TEXT_STYLES })],
-    ['text that is not valid UTF-8', changed({ data: Uint8Array.of(0xff) })],
-    ['invisible text', changed({ data: utf8(' \u200d\n') })],
-    ['a text direction override', changed({ data: utf8('a\u202eb') })],
-    ['too many combining marks on one letter', changed({ data: utf8(`a${'\u0301'.repeat(5)}`) })],
-    ['seven lines of text', changed({ data: utf8('a\nb\nc\nd\ne\nf\ng') })],
-    ['a sticker that contains data', changed({ data: utf8('<svg onload=alert(1)>') }, 2)],
-    ['an odd number of stroke bytes', changed({ data: Uint8Array.of(1, 2, 3) }, 3)],
-    ['a rotated stroke', changed({ turn: 90 }, 3)],
-    ['too much data in one layer', changed({ data: new Uint8Array(MAX_LAYER_BYTES + 2) }, 3)]
+    ['an unknown layer kind', withLayerChange({ kind: 4 })],
+    ['a negative coordinate', withLayerChange({ x: -1 })],
+    ['a position far outside the canvas', withLayerChange({ y: 2001 })],
+    ['text below the minimum size', withLayerChange({ size: 23 })],
+    ['a rotation of 360 degrees', withLayerChange({ turn: 360 })],
+    ['an unknown text style', withLayerChange({ style: TEXT_STYLES })],
+    ['text that is not valid UTF-8', withLayerChange({ data: Uint8Array.of(0xff) })],
+    ['invisible text', withLayerChange({ data: utf8(' \u200d\n') })],
+    ['a text direction override', withLayerChange({ data: utf8('a\u202eb') })],
+    ['too many combining marks on one letter', withLayerChange({ data: utf8(`a${'\u0301'.repeat(5)}`) })],
+    ['seven lines of text', withLayerChange({ data: utf8('a\nb\nc\nd\ne\nf\ng') })],
+    ['a sticker that contains data', withLayerChange({ data: utf8('<svg onload=alert(1)>') }, 2)],
+    ['an odd number of stroke bytes', withLayerChange({ data: Uint8Array.of(1, 2, 3) }, 3)],
+    ['a rotated stroke', withLayerChange({ turn: 90 }, 3)],
+    ['too much data in one layer', withLayerChange({ data: new Uint8Array(MAX_LAYER_BYTES + 2) }, 3)]
   ])('rejects a recipe with %s', (_, recipe) => {
     expect(codeOf(drawn(recipe))).not.toBe('ok')
   })
@@ -181,10 +181,10 @@ describe('user-typed text', () => {
           const bytes = encodeContent({ format: FORMAT_TEXT, text })
           if (verdict !== 'open') expect(bytes.ok).toBe(verdict === 'plain')
           if (bytes.ok) expect(decodeContent(FORMAT_TEXT, bytes.value)).toEqual({ ok: true, value: { format: FORMAT_TEXT, text } })
-          const tidy = tidyText(text, TEXT_RULE)
+          const tidy = sanitiseMemeText(text, TEXT_RULE)
           if (verdict === 'plain') expect(tidy).toBe(text)
-          if (verdict === 'hidden') expect(textFault(tidy, TEXT_RULE), 'the visible text around the hidden characters is preserved').toBeNull()
-          const fault = textFault(tidy, TEXT_RULE)
+          if (verdict === 'hidden') expect(checkMemeText(tidy, TEXT_RULE), 'the visible text around the hidden characters is preserved').toBeNull()
+          const fault = checkMemeText(tidy, TEXT_RULE)
           if (fault !== null) expect(fault.code).toBe('empty-text')
         })
       )

@@ -14,7 +14,7 @@ import { fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ByteListType, ContainerType, ListCompositeType, UintNumberType } from '../ssz'
 import type { ValueOf } from '../ssz'
-import { textFault } from './text'
+import { checkMemeText } from './text'
 import type { TextRule } from './text'
 
 /** Format numbers, matching `MEME_FORMATS`. A remix is a picture that references a parent meme. */
@@ -103,11 +103,11 @@ export const formatOf = (recipe: Recipe): typeof FORMAT_TEMPLATE | typeof FORMAT
   recipe.layers.some(({ kind }) => kind === LAYER_STROKE) ? FORMAT_DRAWN : FORMAT_TEMPLATE
 
 /** A remix may contain any layers, because the remix format has its own quality points. */
-const mayBe = (format: number, recipe: Recipe): boolean => format === FORMAT_REMIX || format === formatOf(recipe)
+const matchesFormat = (format: number, recipe: Recipe): boolean => format === FORMAT_REMIX || format === formatOf(recipe)
 
 const isNatural = (value: number): boolean => Number.isInteger(value) && value >= 0
 
-function layerFault({ kind, x, y, size, turn, colour, style, data }: Layer): Failure | null {
+function checkLayer({ kind, x, y, size, turn, colour, style, data }: Layer): Failure | null {
   if (![x, y, size, turn, colour, style].every(isNatural)) return fail('bad-layer', 'a layer value is not a non-negative integer')
   const sizes = LAYER_SIZES[kind]
   if (sizes === undefined) return fail('bad-layer', `unknown layer kind ${kind}`)
@@ -119,7 +119,7 @@ function layerFault({ kind, x, y, size, turn, colour, style, data }: Layer): Fai
     case LAYER_TEXT: {
       if (style >= TEXT_STYLES) return fail('bad-layer', `unknown text style ${style}`)
       const text = fromUtf8(data)
-      return text === null ? fail('bad-text', 'the text is not valid UTF-8') : textFault(text, LAYER_TEXT_RULE)
+      return text === null ? fail('bad-text', 'the text is not valid UTF-8') : checkMemeText(text, LAYER_TEXT_RULE)
     }
     case LAYER_STICKER:
       return data.length > 0 ? fail('bad-layer', 'a sticker layer must not contain data') : null
@@ -129,35 +129,35 @@ function layerFault({ kind, x, y, size, turn, colour, style, data }: Layer): Fai
 }
 
 /** Returns the first validation failure, or null if the recipe is valid. */
-function recipeFault({ version, ground, template, layers }: Recipe): Failure | null {
+function checkRecipe({ version, ground, template, layers }: Recipe): Failure | null {
   if (version !== RECIPE_VERSION) return fail('unknown-version', `unknown recipe version ${version}`)
   if (!isNatural(ground) || ground >= PALETTE_SIZE) return fail('bad-recipe', `background colour ${ground} is not in the palette`)
   if (!isNatural(template) || template > MAX_TEMPLATE) return fail('bad-recipe', `invalid template number ${template}`)
   if (layers.length > MAX_LAYERS) return fail('bad-recipe', `the picture has ${layers.length} layers, but the limit is ${MAX_LAYERS}`)
   if (template === 0 && layers.length === 0) return fail('empty-recipe', 'the canvas is empty')
   for (const layer of layers) {
-    const fault = layerFault(layer)
-    if (fault !== null) return fault
+    const failure = checkLayer(layer)
+    if (failure !== null) return failure
   }
   return null
 }
 
-function asciiFault(text: string): Failure | null {
+function checkAscii(text: string): Failure | null {
   if (!/^[\n\x20-\x7e]*$/.test(text)) return fail('bad-text', 'the text contains a character that is not printable ASCII')
   const rows = text.split('\n')
   if (rows.length > ASCII_ROWS || rows.some(row => row.length > ASCII_COLUMNS)) return fail('text-too-long', `ASCII art is limited to ${ASCII_ROWS} rows of ${ASCII_COLUMNS} characters`)
   return /[^\n ]/.test(text) ? null : fail('empty-text', 'the text has no visible characters')
 }
 
-const plainFault = (format: number, text: string): Failure | null => (format === FORMAT_ASCII ? asciiFault(text) : textFault(text, TEXT_RULE))
+const checkPlainText = (format: number, text: string): Failure | null => (format === FORMAT_ASCII ? checkAscii(text) : checkMemeText(text, TEXT_RULE))
 
 /** Validates meme content and returns its canonical encoding. */
 export function encodeContent(content: MemeContent): Result<Uint8Array> {
-  const drawn = 'recipe' in content
-  const fault = drawn ? recipeFault(content.recipe) : plainFault(content.format, content.text)
-  if (fault !== null) return fault
-  if (drawn && !mayBe(content.format, content.recipe)) return fail('wrong-format')
-  const bytes = drawn ? encode(Recipe, content.recipe) : utf8(content.text)
+  const isPicture = 'recipe' in content
+  const failure = isPicture ? checkRecipe(content.recipe) : checkPlainText(content.format, content.text)
+  if (failure !== null) return failure
+  if (isPicture && !matchesFormat(content.format, content.recipe)) return fail('wrong-format')
+  const bytes = isPicture ? encode(Recipe, content.recipe) : utf8(content.text)
   return bytes.length > MAX_RECIPE_BYTES ? fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`) : ok(bytes)
 }
 
@@ -172,15 +172,15 @@ export function decodeContent(format: number, bytes: Uint8Array): Result<MemeCon
     case FORMAT_ASCII: {
       const text = fromUtf8(bytes)
       if (text === null) return fail('bad-text', 'the text is not valid UTF-8')
-      return plainFault(format, text) ?? ok({ format, text })
+      return checkPlainText(format, text) ?? ok({ format, text })
     }
     case FORMAT_TEMPLATE:
     case FORMAT_DRAWN:
     case FORMAT_REMIX: {
       const recipe = decode(Recipe, bytes, MAX_RECIPE_BYTES)
       if (!recipe.ok) return recipe
-      if (!mayBe(format, recipe.value)) return fail('wrong-format')
-      return recipeFault(recipe.value) ?? ok({ format, recipe: recipe.value })
+      if (!matchesFormat(format, recipe.value)) return fail('wrong-format')
+      return checkRecipe(recipe.value) ?? ok({ format, recipe: recipe.value })
     }
     default:
       return fail('unknown-format', `unknown meme format ${format}`)

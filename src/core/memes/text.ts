@@ -10,7 +10,7 @@ import type { Failure } from '../result'
  * The maximum number of combining marks on one letter. Real writing systems need up to four, and
  * taller stacks obscure nearby content.
  */
-const MAX_MARKS = 4
+const MAX_COMBINING_MARKS = 4
 
 type Range = readonly [first: number, last: number]
 
@@ -42,7 +42,7 @@ const FORBIDDEN: readonly Range[] = [
   [0xe0000, 0x10ffff]
 ]
 /** Marks that are drawn on top of the preceding letter. */
-const MARKS: readonly Range[] = [
+const COMBINING_MARKS: readonly Range[] = [
   [0x300, 0x36f],
   [0x483, 0x489],
   [0x1ab0, 0x1aff],
@@ -64,7 +64,7 @@ const BLANK: readonly Range[] = [
   [0xfe00, 0xfe0f]
 ]
 
-const within = (ranges: readonly Range[], point: number): boolean => ranges.some(([first, last]) => point >= first && point <= last)
+const within = (ranges: readonly Range[], codePoint: number): boolean => ranges.some(([first, last]) => codePoint >= first && codePoint <= last)
 
 export interface TextRule {
   /** The maximum length in code points. */
@@ -74,19 +74,19 @@ export interface TextRule {
 }
 
 /** Returns the reason why the text cannot be displayed to other users, or null if it is valid. */
-export function textFault(text: string, { maxLength, maxLines }: TextRule): Failure | null {
+export function checkMemeText(text: string, { maxLength, maxLines }: TextRule): Failure | null {
   let length = 0
   let lines = 1
-  let marks = 0
+  let combiningRun = 0
   let visible = false
   for (const character of text) {
-    const point = character.codePointAt(0)!
+    const codePoint = character.codePointAt(0)!
     if (++length > maxLength) return fail('text-too-long', `the text is longer than ${maxLength} characters`)
-    if (point === 0x0a && ++lines > maxLines) return fail('text-too-long', maxLines === 1 ? 'the text must not contain a line break' : `the text has more than ${maxLines} lines`)
-    if (within(FORBIDDEN, point)) return fail('bad-text', 'the text contains a control or invisible character')
-    marks = within(MARKS, point) ? marks + 1 : 0
-    if (marks > MAX_MARKS) return fail('bad-text', `a letter has more than ${MAX_MARKS} combining marks`)
-    visible ||= !within(BLANK, point)
+    if (codePoint === 0x0a && ++lines > maxLines) return fail('text-too-long', maxLines === 1 ? 'the text must not contain a line break' : `the text has more than ${maxLines} lines`)
+    if (within(FORBIDDEN, codePoint)) return fail('bad-text', 'the text contains a control or invisible character')
+    combiningRun = within(COMBINING_MARKS, codePoint) ? combiningRun + 1 : 0
+    if (combiningRun > MAX_COMBINING_MARKS) return fail('bad-text', `a letter has more than ${MAX_COMBINING_MARKS} combining marks`)
+    visible ||= !within(BLANK, codePoint)
   }
   return visible ? null : fail('empty-text', 'the text has no visible characters')
 }
@@ -95,19 +95,19 @@ export function textFault(text: string, { maxLength, maxLines }: TextRule): Fail
  * Normalises user input, removes forbidden characters and truncates it to the limits. The result
  * may be empty.
  */
-export function tidyText(text: string, { maxLength, maxLines }: TextRule): string {
-  let tidy = ''
+export function sanitiseMemeText(text: string, { maxLength, maxLines }: TextRule): string {
+  let sanitised = ''
   let length = 0
   let lines = 1
-  let marks = 0
+  let combiningRun = 0
   for (const character of text.normalize('NFC').replace(/\r\n?/g, '\n').replace(/\t/g, ' ')) {
-    const point = character.codePointAt(0)!
-    if (within(FORBIDDEN, point)) continue
-    marks = within(MARKS, point) ? marks + 1 : 0
-    if (marks > MAX_MARKS) continue
-    if (point === 0x0a && ++lines > maxLines) break
+    const codePoint = character.codePointAt(0)!
+    if (within(FORBIDDEN, codePoint)) continue
+    combiningRun = within(COMBINING_MARKS, codePoint) ? combiningRun + 1 : 0
+    if (combiningRun > MAX_COMBINING_MARKS) continue
+    if (codePoint === 0x0a && ++lines > maxLines) break
     if (++length > maxLength) break
-    tidy += character
+    sanitised += character
   }
-  return tidy
+  return sanitised
 }

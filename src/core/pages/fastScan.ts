@@ -5,39 +5,39 @@
  */
 import { HASH_BYTES } from '../crypto/hash'
 import { instantiate } from '../wasm/instance'
-import { lookThrough } from './scan'
-import type { FirstWords, Looked } from './scan'
-import { fillConstants, PLACES, RUN_LEAVES, scoreModule } from './scoreCode'
+import { scanLeaves } from './scan'
+import type { BatchScorer, ScanResult } from './scan'
+import { fillConstants, SCORE_OFFSETS, RUN_LEAVES, scoreModule } from './scoreCode'
 
-function inVectors(): FirstWords {
+function createSimdScorer(): BatchScorer {
   const { memory, run } = instantiate(scoreModule())
   const { buffer } = memory
   fillConstants(buffer)
-  const [words, bench, scores] = [
-    new Uint32Array(buffer, PLACES.challenge, 8),
-    new Uint8Array(buffer, PLACES.leaves),
-    new Uint32Array(buffer, PLACES.scores, RUN_LEAVES)
+  const [challengeWords, leafBuffer, scores] = [
+    new Uint32Array(buffer, SCORE_OFFSETS.challenge, 8),
+    new Uint8Array(buffer, SCORE_OFFSETS.leaves),
+    new Uint32Array(buffer, SCORE_OFFSETS.scores, RUN_LEAVES)
   ]
   return (challenge, leaves) => {
     const view = new DataView(challenge.buffer, challenge.byteOffset)
-    for (let word = 0; word < words.length; word++) words[word] = view.getUint32(4 * word)
-    bench.set(leaves)
+    for (let word = 0; word < challengeWords.length; word++) challengeWords[word] = view.getUint32(4 * word)
+    leafBuffer.set(leaves)
     run(leaves.length / HASH_BYTES)
     return scores.subarray(0, leaves.length / HASH_BYTES)
   }
 }
 
 /** Set on first use. `scorer` is undefined if the browser has no SIMD support. */
-let words: { by: FirstWords | undefined } | undefined
+let cached: { scorer: BatchScorer | undefined } | undefined
 
-function fastest(): FirstWords | undefined {
+function trySimdScorer(): BatchScorer | undefined {
   try {
-    return inVectors()
+    return createSimdScorer()
   } catch {
     return undefined
   }
 }
 
-export function lookFast(challenge: Uint8Array, leaves: Uint8Array, below: Uint8Array | null, difficulty = 0): Looked {
-  return lookThrough(challenge, leaves, below, difficulty, (words ??= { by: fastest() }).by)
+export function scanLeavesFast(challenge: Uint8Array, leaves: Uint8Array, below: Uint8Array | null, difficulty = 0): ScanResult {
+  return scanLeaves(challenge, leaves, below, difficulty, (cached ??= { scorer: trySimdScorer() }).scorer)
 }

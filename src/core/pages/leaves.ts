@@ -35,7 +35,7 @@ export function plotLeaf(owner: Uint8Array, seed: Uint8Array, index: number): Ui
 }
 
 /** Returns `count` consecutive leaves starting at index `first`, concatenated. */
-export function leavesFrom(owner: Uint8Array, seed: Uint8Array, first: number, count: number): Uint8Array {
+export function leafRange(owner: Uint8Array, seed: Uint8Array, first: number, count: number): Uint8Array {
   const { message, number } = messageOf(owner, seed)
   const leaves = new Uint8Array(count * HASH_BYTES)
   for (let index = 0; index < count; index++) {

@@ -10,24 +10,24 @@ import { checkTransaction, TX_PLOT } from '../state/transactions'
 import { PAGE_RULES, RULES_VERSION, SHARE_RULES } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { clockOn, makeBlock, signerAt } from '../testing/network'
-import { claimIn, SpaceClaim } from '../families/spacetime/claim'
+import { decodeSpaceClaim, SpaceClaim } from '../families/spacetime/claim'
 import { bestProof, createPlot, plotRoot } from '../families/spacetime/plot'
 import { createSpaceNetwork, grow, plotOf } from '../families/spacetime/testing/spaceNetwork'
-import { leavesFrom, plotLeaf } from './leaves'
+import { leafRange, plotLeaf } from './leaves'
 import { plotPage, plotPages } from './pages'
 import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../space'
 import { challengeOf, columnOf, scoreOf } from './question'
 
 const owner = taggedHash('test-key', u32le(1))
 const seed = taggedHash('test-plot', u32le(0))
-const NEW = { schemaVersion: RULES_VERSION }
+const CURRENT_RULES = { schemaVersion: RULES_VERSION }
 
 describe('plot pages', () => {
   it('computes the same page alone and in a batch, and binds it to the owner, seed and page number', () => {
     const pages = plotPages(owner, seed, 3, 5)
     for (const number of [0, 1, 2, 3, 4]) expect(plotPage(owner, seed, 3 + number)).toEqual(pages.slice(256 * number, 256 * (number + 1)))
     expect(new Set([plotPage(owner, seed, 0), plotPage(seed, owner, 0), plotPage(owner, owner, 0), plotPage(owner, seed, 1)].map(toHex)).size).toBe(4)
-    expect(leavesFrom(owner, seed, 8, 2)).toEqual(concat(plotLeaf(owner, seed, 8), plotLeaf(owner, seed, 9)))
+    expect(leafRange(owner, seed, 8, 2)).toEqual(concat(plotLeaf(owner, seed, 8), plotLeaf(owner, seed, 9)))
   })
 })
 
@@ -55,10 +55,10 @@ describe('a plot made of pages', () => {
 })
 
 describe('a network that requires plots made of pages', () => {
-  const network = createSpaceNetwork([256, 512], NEW)
+  const network = createSpaceNetwork([256, 512], CURRENT_RULES)
   const parent = grow(network, 2)
   const { header } = makeBlock(network, parent)
-  const claim = claimIn(header.claim)
+  const claim = decodeSpaceClaim(header.claim)
   const check = change =>
     network.rules.familyOf(parent.state).checkTurn(parent.state, { ...header, claim: encode(SpaceClaim, { ...claim, ...change }) })?.code ?? 'ok'
 
@@ -141,11 +141,11 @@ describe('a network that requires plots made of pages', () => {
 
   it('still accepts existing plots of basic leaves and challenges one column of them', () => {
     const plots = [0, 1].map(i => plotOf(signerAt(i).publicKey, i, 64))
-    const old = createSpaceNetwork([0, 0], { ...NEW, plots })
+    const old = createSpaceNetwork([0, 0], { ...CURRENT_RULES, plots })
     const { final } = old.tree
     const block = makeBlock(old, final)
     expect(old.rules.familyOf(final.state).checkTurn(final.state, block.header)).toBeNull()
-    const { leaf, window, plot } = claimIn(block.header.claim)
+    const { leaf, window, plot } = decodeSpaceClaim(block.header.claim)
     expect(leaf % 8).toBe(columnOf(challengeOf(final.state.chain.previousSeed, 1, window), plots[plot].root))
     expect(old.rules.familyOf(final.state).turnOf(final.state, signerAt(0).publicKey, clockOn(final))).not.toBeNull()
   })

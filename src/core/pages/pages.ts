@@ -9,7 +9,7 @@
 import { concat } from '../bytes'
 import { GenerationMap } from '../crypto/generationMap'
 import { PAGE_LEAVES } from '../space'
-import { leavesFrom } from './leaves'
+import { leafRange } from './leaves'
 import { createRomix } from './romix'
 import type { Romix } from './romix'
 
@@ -24,44 +24,44 @@ export const PAGE_COST = 512
  * several times, small plots answer challenges repeatedly, and a hundred agents can each submit up
  * to forty pages.
  */
-const KEPT_PAGES = 16_384
+const MAX_CACHED_PAGES = 16_384
 /**
  * Plots with at most this many pages are cached whole. The small plots of a full room fit in the
  * cache together.
  */
-const SMALL_PAGES = 128
+const SMALL_PLOT_PAGES = 128
 
-let alone: Romix | undefined
-let together: Romix | undefined
+let scalarRomix: Romix | undefined
+let batchRomix: Romix | undefined
 
 /** Mixes four pages at a time with SIMD, or one at a time in browsers without it. */
-function besidesOthers(): Romix {
+function createBatchRomix(): Romix {
   try {
     return createRomix(4, PAGE_COST)
   } catch {
-    return (alone ??= createRomix(1, PAGE_COST))
+    return (scalarRomix ??= createRomix(1, PAGE_COST))
   }
 }
 
-const kept = new GenerationMap<string, Uint8Array>(KEPT_PAGES)
-const nameOf = (owner: Uint8Array, seed: Uint8Array): string => String.fromCharCode(...owner, ...seed)
+const pageCache = new GenerationMap<string, Uint8Array>(MAX_CACHED_PAGES)
+const cacheKeyOf = (owner: Uint8Array, seed: Uint8Array): string => String.fromCharCode(...owner, ...seed)
 
 /** Returns one page. The array is shared with the cache and must not be modified. */
 export function plotPage(owner: Uint8Array, seed: Uint8Array, page: number): Uint8Array {
-  const name = `${nameOf(owner, seed)}${page}`
-  let known = kept.get(name)
+  const key = `${cacheKeyOf(owner, seed)}${page}`
+  let known = pageCache.get(key)
   if (known === undefined) {
-    known = leavesFrom(owner, seed, page * PAGE_LEAVES, PAGE_LEAVES)
-    ;(alone ??= createRomix(1, PAGE_COST))(known, PAGE_COST)
-    kept.set(name, known)
+    known = leafRange(owner, seed, page * PAGE_LEAVES, PAGE_LEAVES)
+    ;(scalarRomix ??= createRomix(1, PAGE_COST))(known, PAGE_COST)
+    pageCache.set(key, known)
   }
   return known
 }
 
 /** Returns `count` consecutive pages starting at page `first`, concatenated. */
 export function plotPages(owner: Uint8Array, seed: Uint8Array, first: number, count: number): Uint8Array {
-  const pages = leavesFrom(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES)
-  ;(together ??= besidesOthers())(pages, PAGE_COST)
+  const pages = leafRange(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES)
+  ;(batchRomix ??= createBatchRomix())(pages, PAGE_COST)
   return pages
 }
 
@@ -69,13 +69,13 @@ export function plotPages(owner: Uint8Array, seed: Uint8Array, first: number, co
  * Returns all pages of a plot. A small plot is cached, so that its root, its proofs and its shares
  * all reuse one computation.
  */
-export function wholePlot(owner: Uint8Array, seed: Uint8Array, count: number): Uint8Array {
-  const plot = nameOf(owner, seed)
-  const names = Array.from({ length: count <= SMALL_PAGES ? count : 0 }, (_, page) => `${plot}${page}`)
-  const known = names.flatMap(name => kept.get(name) ?? [])
+export function allPlotPages(owner: Uint8Array, seed: Uint8Array, count: number): Uint8Array {
+  const plot = cacheKeyOf(owner, seed)
+  const keys = Array.from({ length: count <= SMALL_PLOT_PAGES ? count : 0 }, (_, page) => `${plot}${page}`)
+  const known = keys.flatMap(key => pageCache.get(key) ?? [])
   if (known.length === count) return concat(...known)
   const pages = plotPages(owner, seed, 0, count)
   const bytes = pages.length / count
-  names.forEach((name, page) => kept.set(name, pages.slice(page * bytes, (page + 1) * bytes)))
+  keys.forEach((key, page) => pageCache.set(key, pages.slice(page * bytes, (page + 1) * bytes)))
   return pages
 }

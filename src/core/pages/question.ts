@@ -40,7 +40,7 @@ export function leavesPerValue(leafFunction: number): number {
 /**
  * Computes a leaf and the Merkle tree value that contains it, which is its page or the leaf itself.
  */
-export function valueWith({ owner, seed, leafFunction }: Pick<Plot, 'owner' | 'seed' | 'leafFunction'>, leaf: number): { value: Uint8Array; leaf: Uint8Array } {
+export function leafWithTreeValue({ owner, seed, leafFunction }: Pick<Plot, 'owner' | 'seed' | 'leafFunction'>, leaf: number): { value: Uint8Array; leaf: Uint8Array } {
   if (leafFunction !== PAGE_FUNCTION) {
     const value = plotLeaf(owner, seed, leaf)
     return { value, leaf: value }
@@ -70,7 +70,7 @@ export function scoreOf(challenge: Uint8Array, leaf: Uint8Array): Uint8Array {
 const shareBound = (difficulty: number): number => Math.floor((2 ** 48 * PAGE_PARTS) / difficulty)
 
 /** Returns the highest value that the first 32-bit word of a share's score can have. */
-export const firstWordOfShares = (difficulty: number): number => Math.floor((shareBound(difficulty) - 1) / 2 ** 16)
+export const maxShareFirstWord = (difficulty: number): number => Math.floor((shareBound(difficulty) - 1) / 2 ** 16)
 
 /**
  * Returns whether a score is low enough to count as a share. Shares are rare, so their number

@@ -7,7 +7,7 @@ import { createRomix, PAGE_BYTES } from './romix'
 
 const r = 2
 /** Computes scrypt (RFC 7914) with our ROMix as its middle step. */
-const ours = (romix, password, salt, cost) => {
+const scryptWith = (romix, password, salt, cost) => {
   const pages = pbkdf2(sha256, password, salt, { c: 1, dkLen: PAGE_BYTES })
   romix(pages, cost)
   return pbkdf2(sha256, password, pages, { c: 1, dkLen: 64 })
@@ -17,7 +17,7 @@ describe.each([1, 4])('ROMix on %i pages at a time', lanes => {
   it.each([2, 16, 512])('matches scrypt with a table of %i rows', cost => {
     const romix = createRomix(lanes, cost)
     for (const salt of ['a', 'b'])
-      expect(ours(romix, utf8('password'), utf8(salt), cost)).toEqual(scrypt(utf8('password'), utf8(salt), { N: cost, r, p: 1, dkLen: 64 }))
+      expect(scryptWith(romix, utf8('password'), utf8(salt), cost)).toEqual(scrypt(utf8('password'), utf8(salt), { N: cost, r, p: 1, dkLen: 64 }))
   })
 
   it('gives the same result for a page in a batch as for that page alone', () => {

@@ -22,16 +22,16 @@ export type Romix = (pages: Uint8Array, cost: number) => void
  */
 export function createRomix(lanes: 1 | 4, maxCost: number): Romix {
   const { memory, run } = instantiate(romixModule(lanes, maxCost))
-  const bench = new Uint32Array(memory.buffer, 0, PAGE_WORDS * lanes)
+  const workArea = new Uint32Array(memory.buffer, 0, PAGE_WORDS * lanes)
   return (pages, cost) => {
     const words = new Uint32Array(pages.buffer, pages.byteOffset, pages.length / 4)
-    for (let first = 0; first < words.length; first += bench.length) {
-      const here = Math.min(lanes, (words.length - first) / PAGE_WORDS)
-      for (let lane = 0; lane < here; lane++)
-        for (let word = 0; word < PAGE_WORDS; word++) bench[word * lanes + lane] = words[first + lane * PAGE_WORDS + word]!
+    for (let first = 0; first < words.length; first += workArea.length) {
+      const activeLanes = Math.min(lanes, (words.length - first) / PAGE_WORDS)
+      for (let lane = 0; lane < activeLanes; lane++)
+        for (let word = 0; word < PAGE_WORDS; word++) workArea[word * lanes + lane] = words[first + lane * PAGE_WORDS + word]!
       run(cost)
-      for (let lane = 0; lane < here; lane++)
-        for (let word = 0; word < PAGE_WORDS; word++) words[first + lane * PAGE_WORDS + word] = bench[word * lanes + lane]!
+      for (let lane = 0; lane < activeLanes; lane++)
+        for (let word = 0; word < PAGE_WORDS; word++) words[first + lane * PAGE_WORDS + word] = workArea[word * lanes + lane]!
     }
   }
 }

@@ -18,7 +18,7 @@ const WASM_PAGE_BYTES = 65_536
  * The steps of one Salsa20 double round (RFC 7914, section 3). Each entry means `x[a] ^=
  * rotate(x[b] + x[c], bits)`.
  */
-export const STEPS: readonly (readonly [a: number, b: number, c: number, bits: number])[] = [
+export const SALSA_STEPS: readonly (readonly [a: number, b: number, c: number, bits: number])[] = [
   [4, 0, 12, 7],
   [8, 4, 0, 9],
   [12, 8, 4, 13],
@@ -56,7 +56,7 @@ export const STEPS: readonly (readonly [a: number, b: number, c: number, bits: n
 export const DOUBLE_ROUNDS = 4
 
 /** The word size and instructions that differ between the scalar and SIMD variants. */
-interface Word {
+interface WordOps {
   bytes: number
   type: number
   load: (offset: number) => Code
@@ -72,7 +72,7 @@ const offsetOf = (bytes: number): number[] => {
   return bytes < 0x80 ? [low] : [low | 0x80, bytes >>> 7]
 }
 
-const SCALAR: Word = {
+const SCALAR: WordOps = {
   bytes: 4,
   type: I32,
   load: offset => [0x28, 2, ...offsetOf(offset)],
@@ -82,7 +82,7 @@ const SCALAR: Word = {
   rotate: (local, bits) => [...get(local), ...constant(bits), 0x77]
 }
 
-const VECTOR: Word = {
+const VECTOR: WordOps = {
   bytes: 16,
   type: V128,
   load: offset => vector(0, 4, ...offsetOf(offset)),
@@ -96,14 +96,14 @@ const VECTOR: Word = {
  * Generates BlockMix (RFC 7914, section 4) as a function `(from, to)`. The output starts with the
  * first and third of the four chunks.
  */
-function blockMix({ bytes, type, load, store, add, xor, rotate }: Word): { parameters: number; locals: [number, number][]; body: Code } {
+function blockMix({ bytes, type, load, store, add, xor, rotate }: WordOps): { parameters: number; locals: [number, number][]; body: Code } {
   const [from, to, round, first] = [0, 1, 2, 3]
-  const turned = first + CHUNK_WORDS
+  const temp = first + CHUNK_WORDS
   const words = Array.from({ length: CHUNK_WORDS }, (_, word) => word)
   const at = (chunk: number, word: number): number => (chunk * CHUNK_WORDS + word) * bytes
-  const doubleRound = STEPS.flatMap(([a, b, c, bits]) => [
-    ...[...get(first + b), ...get(first + c), ...add, ...set(turned)],
-    ...[...get(first + a), ...rotate(turned, bits), ...xor, ...set(first + a)]
+  const doubleRound = SALSA_STEPS.flatMap(([a, b, c, bits]) => [
+    ...[...get(first + b), ...get(first + c), ...add, ...set(temp)],
+    ...[...get(first + a), ...rotate(temp, bits), ...xor, ...set(first + a)]
   ])
   const body = Array.from({ length: CHUNKS }, (_, chunk) => {
     const target = chunk % 2 === 0 ? chunk / 2 : (CHUNKS + chunk - 1) / 2
@@ -140,17 +140,17 @@ function blockMix({ bytes, type, load, store, add, xor, rotate }: Word): { param
  * The number of words per iteration of the unrolled loop below. Unrolling turns their offsets into
  * instruction immediates.
  */
-const WORDS_AT_ONCE = 8
+const UNROLLED_WORDS = 8
 
 /**
  * Generates a function `(page, cost, out)` that XORs the page with the table row it selects and
  * writes the result to `out`. Each lane selects its own row.
  */
-function pick(word: Word): { parameters: number; locals: [number, number][]; body: Code } {
+function xorSelectedRow(word: WordOps): { parameters: number; locals: [number, number][]; body: Code } {
   const [page, cost, out, at, rows] = [0, 1, 2, 3, 4]
   const lanes = word.bytes / 4
   const rowBytes = PAGE_WORDS * word.bytes
-  const step = WORDS_AT_ONCE * word.bytes
+  const step = UNROLLED_WORDS * word.bytes
   // Scrypt's Integerify selects the row by the first word of the last chunk.
   const choice = (PAGE_WORDS - CHUNK_WORDS) * word.bytes
   const chosen = Array.from({ length: lanes }, (_, lane) => [
@@ -163,14 +163,14 @@ function pick(word: Word): { parameters: number; locals: [number, number][]; bod
     ...[...word.xor, ...word.store(offset)]
   ]
   // Advance all addresses by the same step.
-  const further = [page, out, ...Array.from({ length: lanes }, (_, lane) => rows + lane)].flatMap(local => [
+  const advance = [page, out, ...Array.from({ length: lanes }, (_, lane) => rows + lane)].flatMap(local => [
     ...get(local),
     ...constant(step),
     ...ADD,
     ...set(local)
   ])
-  const words = Array.from({ length: WORDS_AT_ONCE }, (_, number) => mixed(number * word.bytes)).flat()
-  return { parameters: 3, locals: [[1 + lanes, I32]], body: [...chosen, ...repeat(at, step, constant(rowBytes), [...words, ...further])] }
+  const words = Array.from({ length: UNROLLED_WORDS }, (_, number) => mixed(number * word.bytes)).flat()
+  return { parameters: 3, locals: [[1 + lanes, I32]], body: [...chosen, ...repeat(at, step, constant(rowBytes), [...words, ...advance])] }
 }
 
 /**
@@ -189,7 +189,7 @@ function gather(rows: number, offset: number): Code {
  * Generates `run(cost)`, which mixes the page at address 0 using a table of `cost` rows. `cost`
  * must be a power of two.
  */
-function stir(word: Word): { parameters: number; locals: [number, number][]; body: Code } {
+function romixMain(word: WordOps): { parameters: number; locals: [number, number][]; body: Code } {
   const [cost, step, row] = [0, 1, 2]
   const rowBytes = PAGE_WORDS * word.bytes
   const table = constant(rowBytes)
@@ -219,5 +219,5 @@ function stir(word: Word): { parameters: number; locals: [number, number][]; bod
 export function romixModule(lanes: 1 | 4, cost: number): Uint8Array {
   const word = lanes === 1 ? SCALAR : VECTOR
   const bytes = (cost + 2) * PAGE_WORDS * word.bytes
-  return assemble({ mix: blockMix(word), pick: pick(word), run: stir(word) }, Math.ceil(bytes / WASM_PAGE_BYTES))
+  return assemble({ mix: blockMix(word), pick: xorSelectedRow(word), run: romixMain(word) }, Math.ceil(bytes / WASM_PAGE_BYTES))
 }

@@ -20,7 +20,7 @@ const LEAF_BYTES = 32
 export const RUN_LEAVES = 1 << 15
 
 /** Byte offsets of the regions in the module's memory. */
-export const PLACES = {
+export const SCORE_OFFSETS = {
   /**
    * The 64 round constants. `padding` holds the same constants added to the message schedule of the
    * second block, which is padding and never changes.
@@ -38,7 +38,7 @@ export const PLACES = {
   leaves: 4096 + 4 * RUN_LEAVES
 } as const
 const WASM_PAGE_BYTES = 65_536
-const MEMORY_PAGES = Math.ceil((PLACES.leaves + LEAF_BYTES * RUN_LEAVES) / WASM_PAGE_BYTES)
+const MEMORY_PAGES = Math.ceil((SCORE_OFFSETS.leaves + LEAF_BYTES * RUN_LEAVES) / WASM_PAGE_BYTES)
 
 const load = (bytes: number): Code => vector(0, 4, ...leb(bytes))
 const store = (bytes: number): Code => vector(11, 4, ...leb(bytes))
@@ -47,21 +47,21 @@ const SUM = vector(174)
 const XOR = vector(81)
 const SELECT = vector(82)
 
-const shifted = (local: number, bits: number): Code => [...get(local), ...constant(bits), ...vector(173)]
-const turned = (local: number, bits: number): Code => [...get(local), ...constant(32 - bits), ...vector(171), ...shifted(local, bits), ...vector(80)]
-const mixed = (local: number, [a, b, c]: readonly [number, number, number]): Code => [
-  ...turned(local, a),
-  ...turned(local, b),
+const shiftRight = (local: number, bits: number): Code => [...get(local), ...constant(bits), ...vector(173)]
+const rotateRight = (local: number, bits: number): Code => [...get(local), ...constant(32 - bits), ...vector(171), ...shiftRight(local, bits), ...vector(80)]
+const bigSigma = (local: number, [a, b, c]: readonly [number, number, number]): Code => [
+  ...rotateRight(local, a),
+  ...rotateRight(local, b),
   ...XOR,
-  ...turned(local, c),
+  ...rotateRight(local, c),
   ...XOR
 ]
 /** SHA-256's σ function. It is like `bigSigma`, but the last rotation is a shift. */
-const spread = (local: number, [a, b, c]: readonly [number, number, number]): Code => [
-  ...turned(local, a),
-  ...turned(local, b),
+const smallSigma = (local: number, [a, b, c]: readonly [number, number, number]): Code => [
+  ...rotateRight(local, a),
+  ...rotateRight(local, b),
   ...XOR,
-  ...shifted(local, c),
+  ...shiftRight(local, c),
   ...XOR
 ]
 
@@ -70,7 +70,7 @@ const spread = (local: number, [a, b, c]: readonly [number, number, number]): Co
  * round counter and the first vector.
  */
 const [COUNT, AT, ROUND, FIRST] = [0, 1, 2, 3]
-const SPARE = FIRST + STATE_WORDS
+const TEMP = FIRST + STATE_WORDS
 const state = Array.from({ length: STATE_WORDS }, (_, word) => FIRST + word)
 
 /**
@@ -92,9 +92,9 @@ function eightRounds(constants: number, message: (round: number) => Code): Code 
     ]
     return [
       ...[...get(ROUND), ...constant(4), ...MULTIPLY, ...splat(constants + 4 * round), ...message(round)],
-      ...[...get(h), ...SUM, ...mixed(e, [6, 11, 25]), ...SUM, ...get(f), ...get(g), ...get(e), ...SELECT, ...SUM, ...set(SPARE)],
-      ...[...get(d), ...get(SPARE), ...SUM, ...set(d)],
-      ...[...get(SPARE), ...mixed(a, [2, 13, 22]), ...SUM],
+      ...[...get(h), ...SUM, ...bigSigma(e, [6, 11, 25]), ...SUM, ...get(f), ...get(g), ...get(e), ...SELECT, ...SUM, ...set(TEMP)],
+      ...[...get(d), ...get(TEMP), ...SUM, ...set(d)],
+      ...[...get(TEMP), ...bigSigma(a, [2, 13, 22]), ...SUM],
       ...[...get(c), ...get(a), ...get(a), ...get(b), ...XOR, ...SELECT, ...SUM, ...set(h)]
     ]
   }).flat()
@@ -107,7 +107,7 @@ function eightRounds(constants: number, message: (round: number) => Code): Code 
 function readLeaves(): Code {
   const bytesOf = (word: number): number[] => [3, 2, 1, 0].map(byte => 4 * word + byte)
   const pair = (half: number, first: number, words: readonly [number, number]): Code => [
-    ...[...get(AT), ...load(PLACES.leaves + first * LEAF_BYTES + 16 * half), ...get(AT), ...load(PLACES.leaves + (first + 1) * LEAF_BYTES + 16 * half)],
+    ...[...get(AT), ...load(SCORE_OFFSETS.leaves + first * LEAF_BYTES + 16 * half), ...get(AT), ...load(SCORE_OFFSETS.leaves + (first + 1) * LEAF_BYTES + 16 * half)],
     ...vector(13, ...words.flatMap(word => [...bytesOf(word), ...bytesOf(word + 4)]))
   ]
   return [0, 1].flatMap(half =>
@@ -121,24 +121,24 @@ function readLeaves(): Code {
       ...words.flatMap((word, i) => [
         ...[...constant(0), ...get(FIRST), ...get(FIRST + 1)],
         ...vector(13, ...Array.from({ length: 8 }, (_, byte) => 8 * i + byte), ...Array.from({ length: 8 }, (_, byte) => 16 + 8 * i + byte)),
-        ...store(PLACES.schedule + 16 * (STATE_WORDS + 4 * half + word))
+        ...store(SCORE_OFFSETS.schedule + 16 * (STATE_WORDS + 4 * half + word))
       ])
     ])
   )
 }
 
 /** Computes words 16 to 63 of the message schedule. */
-function extend(): Code {
-  const earlier = (words: number): Code => [...get(ROUND), ...load(PLACES.schedule + 16 * (BLOCK_WORDS - words))]
+function extendSchedule(): Code {
+  const earlier = (words: number): Code => [...get(ROUND), ...load(SCORE_OFFSETS.schedule + 16 * (BLOCK_WORDS - words))]
   return repeat(ROUND, 16, constant(16 * (ROUNDS - BLOCK_WORDS)), [
     ...get(ROUND),
     ...[...earlier(15), ...set(FIRST), ...earlier(2), ...set(FIRST + 1)],
-    ...[...earlier(16), ...spread(FIRST, [7, 18, 3]), ...SUM, ...earlier(7), ...SUM, ...spread(FIRST + 1, [17, 19, 10]), ...SUM],
-    ...store(PLACES.schedule + 16 * BLOCK_WORDS)
+    ...[...earlier(16), ...smallSigma(FIRST, [7, 18, 3]), ...SUM, ...earlier(7), ...SUM, ...smallSigma(FIRST + 1, [17, 19, 10]), ...SUM],
+    ...store(SCORE_OFFSETS.schedule + 16 * BLOCK_WORDS)
   ])
 }
 
-const eight = (code: (word: number) => Code): Code => state.flatMap((_, word) => code(word))
+const forEachStateWord = (code: (word: number) => Code): Code => state.flatMap((_, word) => code(word))
 
 /**
  * Returns a module whose `run(count)` writes the first word of each leaf's score. It processes
@@ -146,24 +146,24 @@ const eight = (code: (word: number) => Code): Code => state.flatMap((_, word) =>
  */
 export function scoreModule(): Uint8Array {
   const rounds = (constants: number, message: (round: number) => Code): Code => repeat(ROUND, STATE_WORDS, constant(ROUNDS), eightRounds(constants, message))
-  const word = (round: number): Code => [...get(ROUND), ...constant(16), ...MULTIPLY, ...load(PLACES.schedule + 16 * round), ...SUM]
+  const word = (round: number): Code => [...get(ROUND), ...constant(16), ...MULTIPLY, ...load(SCORE_OFFSETS.schedule + 16 * round), ...SUM]
   const body = repeat(
     AT,
     LANES * LEAF_BYTES,
     [...get(COUNT), ...constant(LEAF_BYTES), ...MULTIPLY],
     [
-      ...eight(i => [...constant(0), ...constant(0), ...splat(PLACES.challenge + 4 * i), ...store(PLACES.schedule + 16 * i)]),
-      ...[...readLeaves(), ...extend()],
-      ...eight(i => [...constant(0), ...splat(PLACES.start + 4 * i), ...set(FIRST + i)]),
-      ...rounds(PLACES.constants, word),
-      ...eight(i => [
-        ...[...constant(0), ...constant(0), ...splat(PLACES.start + 4 * i), ...get(FIRST + i), ...SUM, ...tee(FIRST + i)],
-        ...store(PLACES.between + 16 * i)
+      ...forEachStateWord(i => [...constant(0), ...constant(0), ...splat(SCORE_OFFSETS.challenge + 4 * i), ...store(SCORE_OFFSETS.schedule + 16 * i)]),
+      ...[...readLeaves(), ...extendSchedule()],
+      ...forEachStateWord(i => [...constant(0), ...splat(SCORE_OFFSETS.start + 4 * i), ...set(FIRST + i)]),
+      ...rounds(SCORE_OFFSETS.constants, word),
+      ...forEachStateWord(i => [
+        ...[...constant(0), ...constant(0), ...splat(SCORE_OFFSETS.start + 4 * i), ...get(FIRST + i), ...SUM, ...tee(FIRST + i)],
+        ...store(SCORE_OFFSETS.between + 16 * i)
       ]),
-      ...rounds(PLACES.padding, () => []),
+      ...rounds(SCORE_OFFSETS.padding, () => []),
       // Each 32-byte leaf yields a 4-byte word, so the output offset is the leaf offset divided by
       // 8.
-      ...[...get(AT), ...constant(3), 0x76, ...constant(0), ...load(PLACES.between), ...get(FIRST), ...SUM, ...store(PLACES.scores)]
+      ...[...get(AT), ...constant(3), 0x76, ...constant(0), ...load(SCORE_OFFSETS.between), ...get(FIRST), ...SUM, ...store(SCORE_OFFSETS.scores)]
     ]
   )
   return assemble(
@@ -185,7 +185,7 @@ export function scoreModule(): Uint8Array {
  * Returns the first 32 fractional bits of the square or cube roots of the first `count` primes,
  * which are the SHA-256 constants.
  */
-function rootDigits(count: number, power: 2n | 3n): Uint32Array {
+function primeRootFractions(count: number, power: 2n | 3n): Uint32Array {
   const primes: bigint[] = []
   for (let n = 2n; primes.length < count; n++) if (primes.every(prime => n % prime !== 0n)) primes.push(n)
   return Uint32Array.from(primes, prime => {
@@ -198,17 +198,17 @@ function rootDigits(count: number, power: 2n | 3n): Uint32Array {
 
 /** Writes the constants that the module's memory must hold before the first run. */
 export function fillConstants(memory: ArrayBuffer): void {
-  const constants = rootDigits(ROUNDS, 3n)
-  new Uint32Array(memory, PLACES.constants, ROUNDS).set(constants)
-  new Uint32Array(memory, PLACES.start, STATE_WORDS).set(rootDigits(STATE_WORDS, 2n))
+  const constants = primeRootFractions(ROUNDS, 3n)
+  new Uint32Array(memory, SCORE_OFFSETS.constants, ROUNDS).set(constants)
+  new Uint32Array(memory, SCORE_OFFSETS.start, STATE_WORDS).set(primeRootFractions(STATE_WORDS, 2n))
   // The padding block of a 64-byte message is a single 1 bit, zeros, and the length in bits.
   const words = new Uint32Array(ROUNDS)
   words[0] = 0x8000_0000
   words[BLOCK_WORDS - 1] = 512
-  const turn = (value: number, bits: number): number => (value >>> bits) | (value << (32 - bits))
+  const rotate = (value: number, bits: number): number => (value >>> bits) | (value << (32 - bits))
   for (let i = BLOCK_WORDS; i < ROUNDS; i++) {
     const [early, late] = [words[i - 15]!, words[i - 2]!]
-    words[i] = words[i - 16]! + (turn(early, 7) ^ turn(early, 18) ^ (early >>> 3)) + words[i - 7]! + (turn(late, 17) ^ turn(late, 19) ^ (late >>> 10))
+    words[i] = words[i - 16]! + (rotate(early, 7) ^ rotate(early, 18) ^ (early >>> 3)) + words[i - 7]! + (rotate(late, 17) ^ rotate(late, 19) ^ (late >>> 10))
   }
-  new Uint32Array(memory, PLACES.padding, ROUNDS).set(words.map((each, i) => each + constants[i]!))
+  new Uint32Array(memory, SCORE_OFFSETS.padding, ROUNDS).set(words.map((each, i) => each + constants[i]!))
 }

@@ -11,11 +11,11 @@ import { makeWitness, WITNESS_ERRORS } from '../state/witness'
 import type { Room } from '../testing/room'
 import { socialHistory } from '../testing/socialHistory'
 import type { Step } from '../testing/socialHistory'
-import { judgeBlockWitness, openBlockWitness, placedAt } from './blockWitness'
+import { reexecuteBlock, openBlockWitness, blockHashSubject } from './blockWitness'
 import { prove } from './prove'
 import type { BlockWitness } from './witnessSchema'
 
-const bent = (bytes: Uint8Array, at = 3): Uint8Array => bytes.map((byte, i) => (i === at ? byte ^ 1 : byte))
+const flipBit = (bytes: Uint8Array, at = 3): Uint8Array => bytes.map((byte, i) => (i === at ? byte ^ 1 : byte))
 
 describe('block witnesses', () => {
   let room: Room
@@ -36,27 +36,27 @@ describe('block witnesses', () => {
     const { tip } = room
     const vote = (signer: Room['signers'][number]) => signVote(networkId, { kind: VOTE_FINALISE, height: tip.height, hash: tip.hashBytes }, signer)
     const votes = new Map(room.signers.slice(0, 6).map(signer => [toHex(signer.publicKey), vote(signer)] as const))
-    const shown = makeStateHeader(tip.header, tip.state!, makeCertificate(VOTE_FINALISE, tip.height, tip.hashBytes, votes))
-    const proof = prove(networkId, shown, tip.state!, placedAt(block.height, block === tip), () => null)
+    const stateHeader = makeStateHeader(tip.header, tip.state!, makeCertificate(VOTE_FINALISE, tip.height, tip.hashBytes, votes))
+    const proof = prove(networkId, stateHeader, tip.state!, blockHashSubject(block.height, block === tip), () => null)
     const body: Block = { header: block.header, signature: block.signature, transactions: block.transactions! }
     const witness = makeWitness(rules, parent.state!, body)
     if (!proof.ok || !witness.ok) throw new Error(proof.ok ? 'could not build the witness' : proof.code)
     return { proof: proof.value, parent: parent.height === 0 ? [] : [parent.header], block: body, witness: witness.value }
   }
   const byHash = ({ block }: BlockWitness) => ({ hash: [blockHash(room.network.networkId, block.header)], height: 0 })
-  const open = (witness: BlockWitness, asked = byHash(witness)) => openBlockWitness(room.network.rules, asked, witness)
-  const judge = (witness: BlockWitness) => judgeBlockWitness(room.network.rules, witness, check => verifyZip215(check))
+  const open = (witness: BlockWitness, request = byHash(witness)) => openBlockWitness(room.network.rules, request, witness)
+  const reexecute = (witness: BlockWitness) => reexecuteBlock(room.network.rules, witness, check => verifyZip215(check))
 
   it('re-executes every kind of transition, and the head block, from the old root to the new root', () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       expect(open(witness).ok, `height ${step.block.height}`).toBe(true)
-      const judged = judge(witness)
-      if (!judged.ok) throw new Error(judged.code)
-      expect(judged.value.finding).toBeNull()
-      expect(toHex(judged.value.oldRoot)).toBe(toHex(step.parent.state!.root))
-      expect(toHex(judged.value.newRoot)).toBe(toHex(step.block.state!.root))
-      expect(judged.value.signatures).toBeGreaterThan(step.block.transactions!.length)
+      const result = reexecute(witness)
+      if (!result.ok) throw new Error(result.code)
+      expect(result.value.finding).toBeNull()
+      expect(toHex(result.value.oldRoot)).toBe(toHex(step.parent.state!.root))
+      expect(toHex(result.value.newRoot)).toBe(toHex(step.block.state!.root))
+      expect(result.value.signatures).toBeGreaterThan(step.block.transactions!.length)
     }
   })
 
@@ -66,30 +66,30 @@ describe('block witnesses', () => {
     // The witness is for another block, or for one that is not on the final chain.
     expect(open(witness, { hash: [new Uint8Array(32)], height: 0 })).toMatchObject({ code: 'other-subject' })
     expect(open(witness, { hash: [], height: block.header.height + 1 })).toMatchObject({ code: 'other-subject' })
-    const invented = { ...block, header: { ...block.header, stateRoot: bent(block.header.stateRoot) } }
+    const invented = { ...block, header: { ...block.header, stateRoot: flipBit(block.header.stateRoot) } }
     expect(open({ ...witness, block: invented })).toMatchObject({ code: 'other-block' })
     expect(open({ ...witness, block: { ...block, transactions: block.transactions.slice(1) } })).toMatchObject({ code: 'other-body' })
     const [parent] = witness.parent
-    if (parent !== undefined) expect(open({ ...witness, parent: [{ ...parent, stateRoot: bent(parent.stateRoot) }] })).toMatchObject({ code: 'other-parent' })
+    if (parent !== undefined) expect(open({ ...witness, parent: [{ ...parent, stateRoot: flipBit(parent.stateRoot) }] })).toMatchObject({ code: 'other-parent' })
     // An invalid witness implies nothing about the block.
-    const leaves = witness.witness.leaves.with(0, bent(witness.witness.leaves[0]!))
-    expect(judge({ ...witness, witness: { ...witness.witness, leaves } })).toMatchObject({ ok: false, code: 'wrong-old-root' })
-    expect(judge({ ...witness, witness: { ...witness.witness, descriptor: Uint8Array.of(1) } })).toMatchObject({ ok: false, code: 'malformed-witness' })
-    expect(judge({ ...witness, block: { ...block, signature: bent(block.signature) } })).toMatchObject({ ok: false, code: 'bad-signature' })
+    const leaves = witness.witness.leaves.with(0, flipBit(witness.witness.leaves[0]!))
+    expect(reexecute({ ...witness, witness: { ...witness.witness, leaves } })).toMatchObject({ ok: false, code: 'wrong-old-root' })
+    expect(reexecute({ ...witness, witness: { ...witness.witness, descriptor: Uint8Array.of(1) } })).toMatchObject({ ok: false, code: 'malformed-witness' })
+    expect(reexecute({ ...witness, block: { ...block, signature: flipBit(block.signature) } })).toMatchObject({ ok: false, code: 'bad-signature' })
   })
 
   it('reports an invalid finalised block as a finding rather than a failure', () => {
     const witness = witnessOf(steps[0]!)
     const { block } = witness
     const finding = (changed: Block) => {
-      const judged = judge({ ...witness, block: changed })
-      return judged.ok ? judged.value.finding : judged
+      const result = reexecute({ ...witness, block: changed })
+      return result.ok ? result.value.finding : result
     }
-    const madeUp = finding({ ...block, header: { ...block.header, stateRoot: bent(block.header.stateRoot) } })
+    const madeUp = finding({ ...block, header: { ...block.header, stateRoot: flipBit(block.header.stateRoot) } })
     expect(madeUp).toMatchObject({ code: 'wrong-new-root' })
-    expect(finding({ ...block, header: { ...block.header, seed: bent(block.header.seed) } })).toMatchObject({ code: 'rule-broken', detail: 'bad-seed' })
+    expect(finding({ ...block, header: { ...block.header, seed: flipBit(block.header.seed) } })).toMatchObject({ code: 'rule-broken', detail: 'bad-seed' })
     const [first, ...others] = block.transactions
-    const forged = [{ ...first!, signature: bent(first!.signature) }, ...others]
+    const forged = [{ ...first!, signature: flipBit(first!.signature) }, ...others]
     const signed = finding({ ...block, transactions: forged, header: { ...block.header, txRoot: transactionRoot(forged) } })
     expect(signed).toMatchObject({ code: 'bad-signature', detail: 'of an agent' })
     for (const found of [madeUp, signed]) expect(WITNESS_ERRORS).toContain(found!.code)

@@ -7,7 +7,7 @@ import { equalBytes } from '../bytes'
 import type { ChainRules } from '../chain/execute'
 import type { SignatureCheck } from '../crypto/ed25519'
 import { genesisTrust, lightNetwork } from '../light/stateHeader'
-import type { Inspected } from '../light/stateHeader'
+import type { InspectedHeader } from '../light/stateHeader'
 import { fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import type { Block } from '../schema'
@@ -15,7 +15,7 @@ import { blockHash, transactionRoot } from '../signing'
 import { inspectTransaction } from '../state/transactions'
 import { checkWitness } from '../state/witness'
 import type { WitnessError } from '../state/witness'
-import { recentPath } from './prove'
+import { recentHashPath } from './prove'
 import type { Subject } from './subject'
 import { openProof } from './verify'
 import type { BlockWitness, WitnessRequest } from './witnessSchema'
@@ -42,7 +42,7 @@ export interface BlockVerdict {
  * Returns the subject that proves a block's hash: the final head itself, or an ancestor's record in
  * the state.
  */
-export const placedAt = (height: number, isHead: boolean): Subject => (isHead ? { kind: 'head' } : { kind: 'state', path: recentPath(height) })
+export const blockHashSubject = (height: number, isHead: boolean): Subject => (isHead ? { kind: 'head' } : { kind: 'state', path: recentHashPath(height) })
 
 /**
  * Checks that a witness belongs to the requested block and that the block is on the final chain.
@@ -51,20 +51,20 @@ export const placedAt = (height: number, isHead: boolean): Subject => (isHead ? 
  *   Fails with `other-subject`, `other-block`, `other-parent`, `other-body` or the proof's own
  *   error.
  */
-export function openBlockWitness(rules: ChainRules, asked: WitnessRequest, { proof, parent: [parent], block }: BlockWitness): Result<Inspected> {
+export function openBlockWitness(rules: ChainRules, request: WitnessRequest, { proof, parent: [parent], block }: BlockWitness): Result<InspectedHeader> {
   const { header } = block
   const hash = blockHash(rules.networkId, header)
-  const [wanted] = asked.hash
-  if (wanted === undefined ? header.height !== asked.height : !equalBytes(hash, wanted))
+  const [requestedHash] = request.hash
+  if (requestedHash === undefined ? header.height !== request.height : !equalBytes(hash, requestedHash))
     return fail('other-subject', 'the witness is not for the requested block')
   const isHead = proof.claim.length === 0
-  const opened = openProof(lightNetwork(rules.genesis), placedAt(header.height, isHead), proof)
+  const opened = openProof(lightNetwork(rules.genesis), blockHashSubject(header.height, isHead), proof)
   if (!opened.ok) return opened
-  const shown = isHead ? blockHash(rules.networkId, proof.header.header) : (opened.value.value as Uint8Array)
-  if (!equalBytes(shown, hash)) return fail('other-block', 'this block is not on the final chain')
+  const provedHash = isHead ? blockHash(rules.networkId, proof.header.header) : (opened.value.value as Uint8Array)
+  if (!equalBytes(provedHash, hash)) return fail('other-block', 'this block is not on the final chain')
   const parentHash = parent === undefined ? rules.networkId : blockHash(rules.networkId, parent)
   if (!equalBytes(header.parent, parentHash) || (parent === undefined) !== (header.height === 1)) return fail('other-parent', 'the parent header does not match the block')
-  return equalBytes(transactionRoot(block.transactions), header.txRoot) ? ok(opened.value.shown) : fail('other-body', 'the transactions do not match the block header')
+  return equalBytes(transactionRoot(block.transactions), header.txRoot) ? ok(opened.value.stateHeader) : fail('other-body', 'the transactions do not match the block header')
 }
 
 /**
@@ -73,14 +73,14 @@ export function openBlockWitness(rules: ChainRules, asked: WitnessRequest, { pro
  * @returns the verdict on the block, or a failure if the witness itself is faulty, which implies
  *   nothing about the block
  */
-export function judgeBlockWitness(rules: ChainRules, opened: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<BlockVerdict> {
-  const { parent, block, witness } = opened
+export function reexecuteBlock(rules: ChainRules, blockWitness: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<BlockVerdict> {
+  const { parent, block, witness } = blockWitness
   const { header, transactions } = block
   const oldRoot = parent[0]?.stateRoot ?? genesisTrust(rules.genesis).stateRoot
   const result = checkWitness(rules, oldRoot, block, witness, verify)
   if (!result.ok && isSendersFault(result)) return result
   const verdict = { height: header.height, hash: blockHash(rules.networkId, header), oldRoot, newRoot: header.stateRoot, transactions: transactions.length }
-  const signatures = 1 + transactions.reduce((sum, transaction) => sum + signaturesOf(rules, transaction), 0)
+  const signatures = 1 + transactions.reduce((sum, transaction) => sum + countSignatures(rules, transaction), 0)
   const finding = result.ok ? null : { code: result.code as WitnessError, detail: result.detail }
   return ok({ ...verdict, signatures, nodes: witness.leaves.length, finding })
 }
@@ -90,11 +90,11 @@ export function judgeBlockWitness(rules: ChainRules, opened: BlockWitness, verif
  * hash covers the witness or the proposer's signature, so the sender could have altered them.
  */
 function isSendersFault({ code, detail }: Failure): boolean {
-  const ofWitness: readonly string[] = ['malformed-witness', 'wrong-old-root', 'incomplete-witness'] satisfies WitnessError[]
-  return ofWitness.includes(code) || (code === 'bad-signature' && detail === 'of the proposer')
+  const witnessErrors: readonly string[] = ['malformed-witness', 'wrong-old-root', 'incomplete-witness'] satisfies WitnessError[]
+  return witnessErrors.includes(code) || (code === 'bad-signature' && detail === 'of the proposer')
 }
 
-function signaturesOf(rules: ChainRules, transaction: Block['transactions'][number]): number {
+function countSignatures(rules: ChainRules, transaction: Block['transactions'][number]): number {
   const checks = inspectTransaction(rules.networkId, transaction)
   return checks.ok ? checks.value.length : 0
 }

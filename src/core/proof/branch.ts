@@ -22,31 +22,31 @@ export type Path = readonly (string | number)[]
  * The parts of a composite SSZ type that path resolution needs: a container's fields, or a list's
  * element type, size and element positions.
  */
-export interface Walkable {
+export interface CompositeSchema {
   readonly fields?: Readonly<Record<string, unknown>>
   readonly elementType?: unknown
   readonly limit?: number
   readonly length?: number
-  getPropertyGindex?(place: never): bigint | null
+  getPropertyGindex?(index: never): bigint | null
 }
 
 /** The SSZ type at the end of a path, whose values can be serialised and hashed. */
-export interface Rooted extends Schema<unknown> {
+export interface ValueSchema extends Schema<unknown> {
   readonly isBasic: boolean
   hashTreeRoot(value: unknown): Uint8Array
   tree_toValue(node: MerkleNode): unknown
 }
 
-export interface Place {
+export interface PathTarget {
   /** The node's generalised index. */
   gindex: bigint
-  type: Rooted
+  type: ValueSchema
 }
 
 /** The maximum depth of a Merkle branch. The deepest value in any schema is well within it. */
-export const MAX_BRANCH = 96
+export const MAX_BRANCH_DEPTH = 96
 /** The maximum number of steps in a path: twice the typical four (subtree, list, index, field). */
-const MAX_PATH = 8
+const MAX_PATH_STEPS = 8
 
 /** Returns a node's depth below the root, which is also the length of its branch. */
 export function depthOf(gindex: bigint): number {
@@ -58,39 +58,39 @@ export function depthOf(gindex: bigint): number {
  * are computed here because the SSZ library does not descend into records that it stores as plain
  * values, although their fields are part of the Merkle tree.
  */
-function stepInto(type: Walkable, step: string | number): Place | null {
+function stepInto(type: CompositeSchema, step: string | number): PathTarget | null {
   if (typeof step === 'string') {
     const names = Object.keys(type.fields ?? {})
-    const number = names.indexOf(step)
+    const fieldIndex = names.indexOf(step)
     // A container is a tree of its fields, with the leaves padded to a power of two.
-    if (number === -1) return null
+    if (fieldIndex === -1) return null
     let leaves = 1
     while (leaves < names.length) leaves *= 2
-    return { gindex: BigInt(leaves + number), type: type.fields![step] as Rooted }
+    return { gindex: BigInt(leaves + fieldIndex), type: type.fields![step] as ValueSchema }
   }
   const size = type.length ?? type.limit
   if (type.elementType === undefined || size === undefined || !Number.isSafeInteger(step) || step < 0 || step >= size) return null
   const gindex = type.getPropertyGindex?.(step as never) ?? null
-  return gindex === null ? null : { gindex, type: type.elementType as Rooted }
+  return gindex === null ? null : { gindex, type: type.elementType as ValueSchema }
 }
 
 /**
  * Resolves a path to a generalised index and a type.
  * @returns `bad-path` if the schema has no such field, or an index exceeds a list's limit
  */
-export function placeOf(schema: Walkable, path: Path): Result<Place> {
-  if (path.length === 0 || path.length > MAX_PATH) return fail('bad-path', `the path has ${path.length} steps, but must have 1 to ${MAX_PATH}`)
-  let place: Place = { gindex: 1n, type: schema as unknown as Rooted }
+export function resolvePath(schema: CompositeSchema, path: Path): Result<PathTarget> {
+  if (path.length === 0 || path.length > MAX_PATH_STEPS) return fail('bad-path', `the path has ${path.length} steps, but must have 1 to ${MAX_PATH_STEPS}`)
+  let target: PathTarget = { gindex: 1n, type: schema as unknown as ValueSchema }
   for (const step of path) {
-    const next = stepInto(place.type as unknown as Walkable, step)
+    const next = stepInto(target.type as unknown as CompositeSchema, step)
     if (next === null) return fail('bad-path', `the schema has no field or index “${String(step)}”`)
-    place = { gindex: below(place.gindex, next.gindex), type: next.type }
+    target = { gindex: concatGindex(target.gindex, next.gindex), type: next.type }
   }
-  return depthOf(place.gindex) <= MAX_BRANCH ? ok(place) : fail('bad-path', `the path is deeper than ${MAX_BRANCH} levels`)
+  return depthOf(target.gindex) <= MAX_BRANCH_DEPTH ? ok(target) : fail('bad-path', `the path is deeper than ${MAX_BRANCH_DEPTH} levels`)
 }
 
 /** Converts an index within the subtree at `top` to an index within the whole tree. */
-function below(top: bigint, inner: bigint): bigint {
+function concatGindex(top: bigint, inner: bigint): bigint {
   const depth = BigInt(depthOf(inner))
   return (top << depth) + inner - (1n << depth)
 }
@@ -101,7 +101,7 @@ export function pairHash(left: Uint8Array, right: Uint8Array): Uint8Array {
 }
 
 /** One level of a Merkle branch: two child hashes and their parent. */
-export interface Rung {
+export interface BranchLevel {
   left: Uint8Array
   right: Uint8Array
   parent: Uint8Array
@@ -112,17 +112,17 @@ export interface Rung {
  * @param siblings exactly `depthOf(gindex)` hashes, starting with the leaf's sibling
  * @returns every level from the bottom up. The last level's parent is the root.
  */
-export function climb(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8Array[]): Rung[] {
-  const rungs: Rung[] = []
+export function hashBranch(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8Array[]): BranchLevel[] {
+  const levels: BranchLevel[] = []
   let node = leaf
-  let place = gindex
+  let nodeGindex = gindex
   for (const sibling of siblings) {
-    const [left, right] = place % 2n === 0n ? [node, sibling] : [sibling, node]
+    const [left, right] = nodeGindex % 2n === 0n ? [node, sibling] : [sibling, node]
     node = pairHash(left, right)
-    rungs.push({ left, right, parent: node })
-    place /= 2n
+    levels.push({ left, right, parent: node })
+    nodeGindex /= 2n
   }
-  return rungs
+  return levels
 }
 
 /**
@@ -131,7 +131,7 @@ export function climb(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8
  */
 export function rootOfBranch(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8Array[]): Uint8Array | null {
   if (siblings.length !== depthOf(gindex)) return null
-  return climb(leaf, gindex, siblings).at(-1)?.parent ?? leaf
+  return hashBranch(leaf, gindex, siblings).at(-1)?.parent ?? leaf
 }
 
 /** Returns the sibling hashes of a node, from the bottom up. */

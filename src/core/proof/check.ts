@@ -24,11 +24,11 @@ import type { Genesis } from '../schema'
 import { blockHash, networkIdOf } from '../signing'
 import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
-import { depthOf, pairHash, placeOf } from './branch'
-import type { Path, Place, Walkable } from './branch'
+import { depthOf, pairHash, resolvePath } from './branch'
+import type { Path, PathTarget, CompositeSchema } from './branch'
 import { decodeHex } from './file'
 import type { FileBlock, FileClaim, FileHeader, ProofFile } from './file'
-import { eraPath, pathInEra, recordPlace } from './prove'
+import { eraPath, pathInEra, recentRecordPath } from './prove'
 import { formatPath, parsePath } from './subject'
 
 /** The kind of check that a step performs. */
@@ -93,7 +93,7 @@ export interface ProofReport {
 }
 
 /** The decoded parts of one state header in the file. A part that cannot be decoded is null. */
-interface Parsed {
+interface ParsedStateHeader {
   header: Header | null
   sets: ValidatorSets | null
   /** The block that the certificate finalises: the last descendant, or else the block itself. */
@@ -110,15 +110,15 @@ const bytesOf = (hex: string): Uint8Array => fromHex(hex) ?? new Uint8Array(0)
 const valueOr = <T>(result: Result<T>): T | null => (result.ok ? result.value : null)
 
 /** Converts bytes and bigints to strings, recursively, for display. */
-function plain(value: unknown): unknown {
+function toPlainData(value: unknown): unknown {
   if (value instanceof Uint8Array) return toHex(value)
   if (typeof value === 'bigint') return String(value)
-  if (Array.isArray(value)) return value.map(plain)
-  if (typeof value === 'object' && value !== null) return Object.fromEntries(Object.entries(value).map(([key, own]) => [key, plain(own)]))
+  if (Array.isArray(value)) return value.map(toPlainData)
+  if (typeof value === 'object' && value !== null) return Object.fromEntries(Object.entries(value).map(([key, own]) => [key, toPlainData(own)]))
   return value
 }
 
-function parseHeader(entry: FileHeader, i: number): Parsed {
+function parseHeader(entry: FileHeader, i: number): ParsedStateHeader {
   const header = valueOr(decodeHex(Header, entry.header))
   const last = entry.descendants.at(-1)
   const lastHeader = last === undefined ? header : valueOr(decodeHex(Header, last.header))
@@ -134,25 +134,25 @@ function parseHeader(entry: FileHeader, i: number): Parsed {
  * Caches the most recently decoded genesis and its trusted state, because a user who tampers with
  * one field after another rechecks the same genesis each time.
  */
-let opened: { text: string; genesis: Genesis | null; trust: TrustedState | null } = { text: '', genesis: null, trust: null }
+let genesisCache: { text: string; genesis: Genesis | null; trust: TrustedState | null } = { text: '', genesis: null, trust: null }
 
-function openGenesis(text: string): typeof opened {
-  if (opened.text !== text) opened = { text, genesis: valueOr(decodeGenesis(bytesOf(text))), trust: null }
-  return opened
+function cachedGenesis(text: string): typeof genesisCache {
+  if (genesisCache.text !== text) genesisCache = { text, genesis: valueOr(decodeGenesis(bytesOf(text))), trust: null }
+  return genesisCache
 }
 
-class Checker {
+class ProofChecker {
   readonly steps: ProofStep[] = []
   readonly #file: ProofFile
   readonly #verifier: SyncVerifier
   readonly #genesis: Genesis | null
   readonly #networkId: Uint8Array
-  readonly #parsed: Parsed[]
+  readonly #parsed: ParsedStateHeader[]
 
   constructor(file: ProofFile, verifier: SyncVerifier) {
     this.#file = file
     this.#verifier = verifier
-    this.#genesis = openGenesis(file.genesis).genesis
+    this.#genesis = cachedGenesis(file.genesis).genesis
     this.#networkId = bytesOf(file.network)
     this.#parsed = file.chain.map(parseHeader)
   }
@@ -162,15 +162,15 @@ class Checker {
     const last = file.chain.length - 1
     const target = this.#parsed[last]!
     const root = target.header?.stateRoot ?? null
-    if (file.block !== null) this.#block(file.block)
-    if (file.era !== null) this.#era(file.era, file.claim)
+    if (file.block !== null) this.#checkTransactionBlock(file.block)
+    if (file.era !== null) this.#checkEra(file.era, file.claim)
     if (file.claim !== null) {
-      if (file.block !== null) this.#ancestor(file.block, file.claim, file.era)
-      else if (file.era !== null) this.#record(file.era, file.claim)
-      this.#claim('claim', '/claim', State, file.claim, root, `/chain/${last}/header`, 'state root')
-    } else if (file.block !== null) this.#sameBlock(file.block, last)
-    for (let i = last; i >= 0; i--) this.#stateHeader(i)
-    this.#trust()
+      if (file.block !== null) this.#checkAncestor(file.block, file.claim, file.era)
+      else if (file.era !== null) this.#checkEraRecord(file.era, file.claim)
+      this.#checkClaim('claim', '/claim', State, file.claim, root, `/chain/${last}/header`, 'state root')
+    } else if (file.block !== null) this.#checkSameBlock(file.block, last)
+    for (let i = last; i >= 0; i--) this.#checkStateHeader(i)
+    this.#checkTrustRoot()
     const failed = this.steps.findIndex(step => !step.ok)
     return {
       ok: failed === -1,
@@ -180,29 +180,29 @@ class Checker {
       hash: file.chain[last]!.hash,
       stateRoot: root === null ? null : toHex(root),
       timestamp: target.header?.timestamp ?? null,
-      proved: this.#proved(),
+      proved: this.#provedValue(),
       steps: this.steps,
       failed: failed === -1 ? null : failed
     }
   }
 
-  #proved(): ProvedValue | null {
+  #provedValue(): ProvedValue | null {
     const { block, claim, era } = this.#file
     if (block !== null) {
       const transaction = decodeHex(Transaction, block.claim.value)
-      return transaction.ok ? { kind: 'transaction', path: `${block.hash}/${block.claim.path}`, value: plain(transaction.value) } : null
+      return transaction.ok ? { kind: 'transaction', path: `${block.hash}/${block.claim.path}`, value: toPlainData(transaction.value) } : null
     }
     if (claim === null) {
       const header = this.#parsed.at(-1)!.header
-      return header === null ? null : { kind: 'head', path: '', value: plain(header) }
+      return header === null ? null : { kind: 'head', path: '', value: toPlainData(header) }
     }
-    const shown = era ?? claim
-    const place = placeOf(era === null ? State : RecentBlocks, parsePath(shown.path) ?? [])
-    const value = place.ok ? decodeHex(place.value.type, shown.value) : place
-    return value.ok ? { kind: 'state', path: era === null ? claim.path : `${claim.path}/${era.path}`, value: plain(value.value) } : null
+    const innermost = era ?? claim
+    const resolved = resolvePath(era === null ? State : RecentBlocks, parsePath(innermost.path) ?? [])
+    const value = resolved.ok ? decodeHex(resolved.value.type, innermost.value) : resolved
+    return value.ok ? { kind: 'state', path: era === null ? claim.path : `${claim.path}/${era.path}`, value: toPlainData(value.value) } : null
   }
 
-  #step(
+  #addStep(
     section: string,
     kind: StepKind,
     inputs: StepInput[],
@@ -235,10 +235,10 @@ class Checker {
    * Checks a claim from its value, through its leaf and each pair of hashes, up to the root stated
    * at `rootPointer`.
    */
-  #claim(
+  #checkClaim(
     section: string,
     at: string,
-    schema: Walkable,
+    schema: CompositeSchema,
     claim: FileClaim,
     root: Uint8Array | null,
     rootPointer: string,
@@ -247,37 +247,37 @@ class Checker {
   ): void {
     const path = { pointer: `${at}/path`, label: 'path', value: claim.path }
     const index = { pointer: `${at}/index`, label: 'index', value: claim.index }
-    const place = placeOf(schema, parsePath(claim.path) ?? [])
-    const elsewhere = onlyPath !== null && onlyPath !== claim.path ? fail('bad-path', `this value must be proved at the path ${onlyPath}`) : null
-    this.#step(section, 'path', [path, index], elsewhere ?? pathFailure(place, claim), null, `${claim.siblings.length} levels below the root`)
-    const leaf = leafOf(place, claim)
+    const resolved = resolvePath(schema, parsePath(claim.path) ?? [])
+    const wrongPath = onlyPath !== null && onlyPath !== claim.path ? fail('bad-path', `this value must be proved at the path ${onlyPath}`) : null
+    this.#addStep(section, 'path', [path, index], wrongPath ?? pathFailure(resolved, claim), null, `${claim.siblings.length} levels below the root`)
+    const leaf = leafOf(resolved, claim)
     const leafInput = { pointer: `${at}/leaf`, label: 'leaf', value: claim.leaf }
     const value = { pointer: `${at}/value`, label: 'value', value: claim.value }
-    this.#step(section, 'value', [value, path, leafInput], hashFailure(leaf, claim.leaf, 'the value'), leaf.ok ? toHex(leaf.value) : null)
-    let below = leafInput
-    let number = BigInt(claim.index)
+    this.#addStep(section, 'value', [value, path, leafInput], hashFailure(leaf, claim.leaf, 'the value'), leaf.ok ? toHex(leaf.value) : null)
+    let child = leafInput
+    let gindex = BigInt(claim.index)
     claim.siblings.forEach((sibling, i) => {
       const siblingInput = { pointer: `${at}/siblings/${i}`, label: 'sibling', value: sibling }
       const stated = { pointer: `${at}/nodes/${i}`, label: 'parent', value: claim.nodes[i] ?? '' }
-      const pair = number % 2n === 0n ? [below, siblingInput] : [siblingInput, below]
+      const pair = gindex % 2n === 0n ? [child, siblingInput] : [siblingInput, child]
       const parent = pairHash(bytesOf(pair[0]!.value), bytesOf(pair[1]!.value))
-      this.#step(section, 'pair', [...pair, stated, index], hashFailure(ok(parent), stated.value, 'the pair'), toHex(parent))
-      below = { ...stated, label: 'child' }
-      number /= 2n
+      this.#addStep(section, 'pair', [...pair, stated, index], hashFailure(ok(parent), stated.value, 'the pair'), toHex(parent))
+      child = { ...stated, label: 'child' }
+      gindex /= 2n
     })
     const stated = root === null ? '' : toHex(root)
     const failure =
       root === null
         ? fail('unreadable', 'the header cannot be decoded')
-        : below.value === stated
+        : child.value === stated
           ? null
           : fail('root-mismatch', `the branch does not lead to the ${rootLabel}`)
-    this.#step(section, 'root', [below, { pointer: rootPointer, label: rootLabel, value: stated }], failure, below.value)
+    this.#addStep(section, 'root', [child, { pointer: rootPointer, label: rootLabel, value: stated }], failure, child.value)
   }
 
   // ---------------------------------------------------------------------------------------- blocks
 
-  #hashed(section: string, at: string, kind: 'block' | 'descendant', block: FileBlock, parent: { pointer: string; hash: string } | null): void {
+  #checkBlockHash(section: string, at: string, kind: 'block' | 'descendant', block: FileBlock, parent: { pointer: string; hash: string } | null): void {
     const header = decodeHex(Header, block.header)
     const inputs = [
       { pointer: `${at}/header`, label: 'header', value: block.header },
@@ -286,65 +286,65 @@ class Checker {
     ]
     if (parent !== null) inputs.push({ pointer: parent.pointer, label: 'parent', value: parent.hash })
     const hash: Result<Uint8Array> = header.ok ? ok(blockHash(this.#networkId, header.value)) : header
-    const orphan = header.ok && parent !== null && toHex(header.value.parent) !== parent.hash ? fail('bad-parent', 'this block is not a child of the previous block') : null
-    this.#step(
+    const parentError = header.ok && parent !== null && toHex(header.value.parent) !== parent.hash ? fail('bad-parent', 'this block is not a child of the previous block') : null
+    this.#addStep(
       section,
       kind,
       inputs,
-      hashFailure(hash, block.hash, 'the header') ?? orphan,
+      hashFailure(hash, block.hash, 'the header') ?? parentError,
       hash.ok ? toHex(hash.value) : null,
       header.ok ? `#${header.value.height}` : ''
     )
   }
 
   /** Checks the transaction's branch and the hash of the block that contains it. */
-  #block(block: NonNullable<ProofFile['block']>): void {
+  #checkTransactionBlock(block: NonNullable<ProofFile['block']>): void {
     const header = valueOr(decodeHex(Header, block.header))
-    this.#claim('block', '/block/claim', TransactionList, block.claim, header?.txRoot ?? null, '/block/header', 'transaction root')
-    this.#hashed('block', '/block', 'block', block, null)
+    this.#checkClaim('block', '/block/claim', TransactionList, block.claim, header?.txRoot ?? null, '/block/header', 'transaction root')
+    this.#checkBlockHash('block', '/block', 'block', block, null)
   }
 
   /**
    * Checks the branch from an era's record to the era root, which is the value that `claim` proves.
    */
-  #era(era: FileClaim, claim: FileClaim | null): void {
-    this.#claim('era', '/era', RecentBlocks, era, claim === null ? null : bytesOf(claim.value), '/claim/value', 'era root')
+  #checkEra(era: FileClaim, claim: FileClaim | null): void {
+    this.#checkClaim('era', '/era', RecentBlocks, era, claim === null ? null : bytesOf(claim.value), '/claim/value', 'era root')
   }
 
   /**
    * Checks that the block's hash is proved at the path where the state stores that ancestor's hash.
    * Anywhere else, the 32 bytes could be data that an attacker chose.
    */
-  #ancestor(block: FileBlock, claim: FileClaim, era: FileClaim | null): void {
+  #checkAncestor(block: FileBlock, claim: FileClaim, era: FileClaim | null): void {
     const header = valueOr(decodeHex(Header, block.header))
-    const kept = era ?? claim
+    const storedHashClaim = era ?? claim
     const at = era === null ? '/claim' : '/era'
     const inputs = [
       { pointer: '/block/hash', label: 'block hash', value: block.hash },
-      { pointer: `${at}/value`, label: era === null ? 'hash in the state' : 'hash in the era', value: kept.value },
-      ...this.#paths(claim, era),
+      { pointer: `${at}/value`, label: era === null ? 'hash in the state' : 'hash in the era', value: storedHashClaim.value },
+      ...this.#pathInputs(claim, era),
       { pointer: '/block/header', label: 'header', value: block.header }
     ]
-    const place = this.#misplaced(header?.height ?? null, claim, era, ['hash'])
-    this.#step(
+    const pathError = this.#recordPathFailure(header?.height ?? null, claim, era, ['hash'])
+    this.#addStep(
       'block',
       'ancestor',
       inputs,
-      place ?? (kept.value === block.hash ? null : fail('other-block', 'the state stores a different hash for this height')),
-      kept.value
+      pathError ?? (storedHashClaim.value === block.hash ? null : fail('other-block', 'the state stores a different hash for this height')),
+      storedHashClaim.value
     )
   }
 
   /**
    * Checks that an old block's record is proved at the path for the height that the record states.
    */
-  #record(era: FileClaim, claim: FileClaim): void {
+  #checkEraRecord(era: FileClaim, claim: FileClaim): void {
     const record = valueOr(decodeHex(BlockRecord, era.value))
-    const inputs = [{ pointer: '/era/value', label: 'record', value: era.value }, ...this.#paths(claim, era)]
-    this.#step('era', 'ancestor', inputs, this.#misplaced(record?.height ?? null, claim, era, []), era.value)
+    const inputs = [{ pointer: '/era/value', label: 'record', value: era.value }, ...this.#pathInputs(claim, era)]
+    this.#addStep('era', 'ancestor', inputs, this.#recordPathFailure(record?.height ?? null, claim, era, []), era.value)
   }
 
-  #paths(claim: FileClaim, era: FileClaim | null): StepInput[] {
+  #pathInputs(claim: FileClaim, era: FileClaim | null): StepInput[] {
     const path = { pointer: '/claim/path', label: 'path', value: claim.path }
     return era === null ? [path] : [path, { pointer: '/era/path', label: 'path in the era', value: era.path }]
   }
@@ -353,39 +353,39 @@ class Checker {
    * Checks that the claims use the paths at which the record for `height` is stored.
    * @param height the block's height, or null if it could not be decoded
    */
-  #misplaced(height: number | null, claim: FileClaim, era: FileClaim | null, part: Path): ReturnType<typeof fail> | null {
+  #recordPathFailure(height: number | null, claim: FileClaim, era: FileClaim | null, part: Path): ReturnType<typeof fail> | null {
     if (height === null) return fail('unreadable', 'the block height cannot be decoded')
-    const expected = formatPath(era === null ? [...recordPlace(height), ...part] : eraPath(height))
+    const expected = formatPath(era === null ? [...recentRecordPath(height), ...part] : eraPath(height))
     if (claim.path !== expected) return fail('bad-path', `this block must be proved at the path ${expected}`)
     const inEra = formatPath(pathInEra(height, part))
     return era === null || era.path === inEra ? null : fail('bad-path', `within its era, this block must be proved at the path ${inEra}`)
   }
 
-  #sameBlock(block: FileBlock, last: number): void {
+  #checkSameBlock(block: FileBlock, last: number): void {
     const own = { pointer: `/chain/${last}/hash`, label: 'final block', value: this.#file.chain[last]!.hash }
     const failure = own.value === block.hash ? null : fail('other-block', 'this block is not the final block of the proof')
-    this.#step('block', 'ancestor', [{ pointer: '/block/hash', label: 'block hash', value: block.hash }, own], failure, own.value)
+    this.#addStep('block', 'ancestor', [{ pointer: '/block/hash', label: 'block hash', value: block.hash }, own], failure, own.value)
   }
 
   // --------------------------------------------------------------------------------- state headers
 
-  #stateHeader(i: number): void {
+  #checkStateHeader(i: number): void {
     const entry = this.#file.chain[i]!
     const section = `chain/${i}`
     const at = `/chain/${i}`
     const { header } = this.#parsed[i]!
-    this.#hashed(section, at, 'block', entry, null)
+    this.#checkBlockHash(section, at, 'block', entry, null)
     entry.descendants.forEach((block, k) => {
       const above = k === 0 ? { pointer: `${at}/hash`, hash: entry.hash } : { pointer: `${at}/descendants/${k - 1}/hash`, hash: entry.descendants[k - 1]!.hash }
-      this.#hashed(section, `${at}/descendants/${k}`, 'descendant', block, above)
+      this.#checkBlockHash(section, `${at}/descendants/${k}`, 'descendant', block, above)
     })
-    this.#claim(section, `${at}/sets`, State, entry.sets, header?.stateRoot ?? null, `${at}/header`, 'state root', SETS_PATH_TEXT)
-    this.#certificate(i)
-    if (entry.anchor !== null) this.#anchor(i, entry.anchor)
-    if (i > 0 || this.#file.checkpoint === null) this.#link(i)
+    this.#checkClaim(section, `${at}/sets`, State, entry.sets, header?.stateRoot ?? null, `${at}/header`, 'state root', SETS_PATH_TEXT)
+    this.#checkCertificate(i)
+    if (entry.anchor !== null) this.#checkAnchor(i, entry.anchor)
+    if (i > 0 || this.#file.checkpoint === null) this.#checkLink(i)
   }
 
-  #signedBy(i: number): ValidatorSet | null {
+  #signingSet(i: number): ValidatorSet | null {
     const { sets, certified } = this.#parsed[i]!
     if (sets === null || certified === null || this.#genesis === null) return null
     const epoch = epochOf(certified.height, this.#genesis.epochLength)
@@ -393,11 +393,11 @@ class Checker {
     return entries === undefined ? null : validatorSet(epoch, entries)
   }
 
-  #certificate(i: number): void {
+  #checkCertificate(i: number): void {
     const entry = this.#file.chain[i]!
     const section = `chain/${i}`
     const { certified } = this.#parsed[i]!
-    const set = this.#signedBy(i)
+    const set = this.#signingSet(i)
     const signatures = entry.certificate.map(({ voter, signature }) => ({ voter: bytesOf(voter), signature: bytesOf(signature) }))
     const certificate = { kind: VOTE_FINALISE, height: certified?.height ?? 0, hash: certified?.hash ?? new Uint8Array(32), signatures }
     const checks = certificateChecks(this.#networkId, certificate)
@@ -411,38 +411,38 @@ class Checker {
       ]
       const before = entry.certificate[k - 1]
       if (before !== undefined) inputs.push({ pointer: `/chain/${i}/certificate/${k - 1}/voter`, label: 'previous signer', value: before.voter })
-      const disordered = before !== undefined && before.voter >= voter ? fail('certificate-order', 'signers must be unique and in ascending order') : null
-      const bad = this.#verifier.verify(checks[k]!) ? null : fail('bad-signature', 'the signature is not valid for this key and block')
+      const orderError = before !== undefined && before.voter >= voter ? fail('certificate-order', 'signers must be unique and in ascending order') : null
+      const signatureError = this.#verifier.verify(checks[k]!) ? null : fail('bad-signature', 'the signature is not valid for this key and block')
       const weight = set?.weights.get(voter)
-      this.#step(section, 'signature', inputs, disordered ?? bad, null, weight === undefined ? '' : `weight ${weight}`)
+      this.#addStep(section, 'signature', inputs, orderError ?? signatureError, null, weight === undefined ? '' : `weight ${weight}`)
     })
     const inputs = [
       { pointer: `/chain/${i}/sets/value`, label: 'validator sets', value: entry.sets.value },
       { pointer: `/chain/${i}/header`, label: 'header', value: entry.header },
       this.#genesisInput()
     ]
-    this.#step(section, 'quorum', inputs, quorumFailure(certificate, set), null, quorumText(certificate, set))
+    this.#addStep(section, 'quorum', inputs, quorumFailure(certificate, set), null, quorumText(certificate, set))
   }
 
-  #anchor(i: number, anchor: string): void {
-    const header = this.#wire(i)
+  #checkAnchor(i: number, anchor: string): void {
+    const header = this.#toStateHeader(i)
     const inspected =
       header === null || this.#genesis === null ? fail('unreadable', 'the recovery checkpoint cannot be decoded') : inspectStateHeader(this.#network(this.#genesis), header)
     const signatures = this.#file.chain[i]!.certificate.length
-    const bad =
+    const signatureError =
       inspected.ok && inspected.value.checks.slice(signatures).some(check => !this.#verifier.verify(check))
         ? fail('bad-signature', 'the authority\'s signature on the recovery checkpoint is invalid')
         : null
-    this.#step(
+    this.#addStep(
       `chain/${i}`,
       'anchor',
       [{ pointer: `/chain/${i}/anchor`, label: 'anchor', value: anchor }, this.#genesisInput(), this.#networkInput()],
-      inspected.ok ? bad : inspected
+      inspected.ok ? signatureError : inspected
     )
   }
 
   /** Rebuilds the wire form of chain entry `i`, or returns null if it cannot be decoded. */
-  #wire(i: number): StateHeader | null {
+  #toStateHeader(i: number): StateHeader | null {
     const entry = this.#file.chain[i]!
     const { header, sets, certified } = this.#parsed[i]!
     const descendants = entry.descendants.map(block => valueOr(decodeHex(Header, block.header)))
@@ -462,7 +462,7 @@ class Checker {
 
   #trustedBefore(i: number): TrustedState | null {
     if (this.#genesis === null) return null
-    if (i === 0) return (openGenesis(this.#file.genesis).trust ??= genesisTrust(this.#genesis))
+    if (i === 0) return (cachedGenesis(this.#file.genesis).trust ??= genesisTrust(this.#genesis))
     const { header, sets } = this.#parsed[i - 1]!
     if (header === null || sets === null) return null
     const { height, stateRoot, timestamp } = header
@@ -470,9 +470,9 @@ class Checker {
     return { height, stateRoot, timestamp, hash: bytesOf(this.#file.chain[i - 1]!.hash), sets: named }
   }
 
-  #link(i: number): void {
+  #checkLink(i: number): void {
     const before = this.#trustedBefore(i)
-    const header = this.#wire(i)
+    const header = this.#toStateHeader(i)
     let link: Result<Link> = fail('unreadable', 'this header or the previous one cannot be decoded')
     if (before !== null && header !== null) {
       const inspected = inspectStateHeader(this.#network(this.#genesis!), header)
@@ -483,12 +483,12 @@ class Checker {
       { pointer: `/chain/${i}/sets/value`, label: 'validator sets', value: entry.sets.value },
       i === 0 ? this.#genesisInput() : { pointer: `/chain/${i - 1}/sets/value`, label: 'previous validator sets', value: this.#file.chain[i - 1]!.sets.value }
     ]
-    this.#step(`chain/${i}`, 'link', inputs, link.ok ? null : link, null, link.ok ? `${link.value.kind} ${link.value.weight}/${link.value.set.total}` : '')
+    this.#addStep(`chain/${i}`, 'link', inputs, link.ok ? null : link, null, link.ok ? `${link.value.kind} ${link.value.weight}/${link.value.set.total}` : '')
   }
 
   // ----------------------------------------------------------------------------------------- trust
 
-  #trust(): void {
+  #checkTrustRoot(): void {
     const { checkpoint, chain } = this.#file
     if (checkpoint !== null) {
       const first = chain[0]!
@@ -498,10 +498,10 @@ class Checker {
         { pointer: '/chain/0/hash', label: 'block hash', value: first.hash }
       ]
       const fits = checkpoint.hash === first.hash && checkpoint.height === this.#parsed[0]!.header?.height
-      this.#step('trust', 'checkpoint', inputs, fits ? null : fail('other-block', 'the first header does not match the trusted checkpoint'), first.hash)
+      this.#addStep('trust', 'checkpoint', inputs, fits ? null : fail('other-block', 'the first header does not match the trusted checkpoint'), first.hash)
     }
     const id = this.#genesis === null ? fail('bad-genesis', 'the genesis is invalid') : ok(networkIdOf(this.#genesis))
-    this.#step(
+    this.#addStep(
       'trust',
       'genesis',
       [this.#genesisInput(), this.#networkInput()],
@@ -511,17 +511,17 @@ class Checker {
   }
 }
 
-function pathFailure(place: Result<Place>, claim: FileClaim): ReturnType<typeof fail> | null {
-  if (!place.ok) return place
-  if (String(place.value.gindex) !== claim.index) return fail('bad-index', `the index does not match the path, whose index is ${place.value.gindex}`)
-  const depth = depthOf(place.value.gindex)
+function pathFailure(resolved: Result<PathTarget>, claim: FileClaim): ReturnType<typeof fail> | null {
+  if (!resolved.ok) return resolved
+  if (String(resolved.value.gindex) !== claim.index) return fail('bad-index', `the index does not match the path, whose index is ${resolved.value.gindex}`)
+  const depth = depthOf(resolved.value.gindex)
   return claim.siblings.length === depth && claim.nodes.length === depth ? null : fail('bad-depth', `the branch for this path must have ${depth} levels`)
 }
 
-function leafOf(place: Result<Place>, claim: FileClaim): Result<Uint8Array> {
-  if (!place.ok) return place
-  const value = decodeHex(place.value.type, claim.value)
-  return value.ok ? ok(place.value.type.hashTreeRoot(value.value)) : value
+function leafOf(resolved: Result<PathTarget>, claim: FileClaim): Result<Uint8Array> {
+  if (!resolved.ok) return resolved
+  const value = decodeHex(resolved.value.type, claim.value)
+  return value.ok ? ok(resolved.value.type.hashTreeRoot(value.value)) : value
 }
 
 function hashFailure(computed: Result<Uint8Array>, stated: string, what: string): ReturnType<typeof fail> | null {
@@ -546,7 +546,7 @@ function quorumText(certificate: StateHeader['certificate'], set: ValidatorSet |
  *   prefetch the results of `signatureChecks` first.
  */
 export function checkProof(file: ProofFile, verifier: SyncVerifier): ProofReport {
-  return new Checker(file, verifier).run()
+  return new ProofChecker(file, verifier).run()
 }
 
 /** Returns a signature check for every certificate signature in the file. */

@@ -9,13 +9,13 @@ import { lightNetwork, makeStateHeader } from '../light/stateHeader'
 import { RECENT_HASHES } from '../limits'
 import { VOTE_FINALISE } from '../schema'
 import type { BlockRecord } from '../schema'
-import { flip, isHex, leaves, replaced } from '../testing/alteredProof'
+import { flipBits, isHex, jsonLeaves, withValueAt } from '../testing/alteredProof'
 import type { Json } from '../testing/alteredProof'
 import { certificateFor, compose } from '../testing/network'
 import { Room } from '../testing/room'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { checkProof } from './check'
-import { formatProofFile, parseProofFile, proofFile } from './file'
+import { formatProofFile, parseProofFile, buildProofFile } from './file'
 import type { ProofFile } from './file'
 import { eraOf, prove } from './prove'
 import type { EraLookup } from './prove'
@@ -24,7 +24,7 @@ import { formatSubject, parseSubject } from './subject'
 import type { Subject } from './subject'
 import { openProof } from './verify'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 /** The height of the block that contains the transfers. */
 const TRANSFER_AT = 3
 /**
@@ -39,7 +39,7 @@ function oldChain() {
   const blocks = [room.tip]
   while (room.tip.height < HEIGHT) {
     if (room.next === TRANSFER_AT)
-      for (const i of [0, 1, 2]) room.say(compose.transfer(room.network.networkId, room.signers[i]!, 0, room.key(3), BigInt(i + 1)))
+      for (const i of [0, 1, 2]) room.submit(compose.transfer(room.network.networkId, room.signers[i]!, 0, room.key(3), BigInt(i + 1)))
     blocks.push(room.mine().tip)
   }
   const { networkId } = room.network
@@ -57,13 +57,13 @@ function oldChain() {
   const fileOf = (subject: Subject): ProofFile => {
     const proof = proofOf(subject)
     if (!proof.ok) throw new Error(proof.code)
-    return proofFile(room.network.genesis, null, [], proof.value)
+    return buildProofFile(room.network.genesis, null, [], proof.value)
   }
   return { room, blocks, records, proofOf, fileOf, light: lightNetwork(room.network.genesis) }
 }
 
 const chain = oldChain()
-const old: Subject = { kind: 'transaction', block: chain.blocks[TRANSFER_AT]!.hashBytes, place: 1 }
+const old: Subject = { kind: 'transaction', block: chain.blocks[TRANSFER_AT]!.hashBytes, index: 1 }
 const record = (height: number): Subject => ({ kind: 'block', height })
 const failed = (file: ProofFile): string[] => checkProof(file, verifier).steps.flatMap(step => (step.ok ? [] : [`${step.section} ${step.kind} ${step.code}`]))
 
@@ -72,9 +72,9 @@ describe('proofs of old blocks and transactions against the newest state', () =>
     const proof = chain.proofOf(old)
     if (!proof.ok) throw new Error(proof.code)
     expect(proof.value.claim).toHaveLength(2)
-    const again = decode(StateProof, encode(StateProof, proof.value))
-    if (!again.ok) throw new Error(again.code)
-    const opened = openProof(chain.light, old, again.value)
+    const decoded = decode(StateProof, encode(StateProof, proof.value))
+    if (!decoded.ok) throw new Error(decoded.code)
+    const opened = openProof(chain.light, old, decoded.value)
     expect(opened).toMatchObject({ ok: true, value: { value: chain.blocks[TRANSFER_AT]!.transactions![1] } })
     const file = chain.fileOf(old)
     expect(file).toMatchObject({ version: 2, claim: { path: 'blocks/history/0' }, era: { path: `${TRANSFER_AT}/hash` } })
@@ -84,12 +84,12 @@ describe('proofs of old blocks and transactions against the newest state', () =>
   })
 
   it('proves block records from genesis to either side of the recent-records boundary', () => {
-    const edge = HEIGHT - RECENT_HASHES
-    for (const height of [0, 1, edge - 2, edge - 1, edge, edge + 1, RECENT_HASHES - 1, RECENT_HASHES, HEIGHT - 1]) {
+    const oldestRecent = HEIGHT - RECENT_HASHES
+    for (const height of [0, 1, oldestRecent - 2, oldestRecent - 1, oldestRecent, oldestRecent + 1, RECENT_HASHES - 1, RECENT_HASHES, HEIGHT - 1]) {
       const subject = record(height)
       const proof = chain.proofOf(subject)
       if (!proof.ok) throw new Error(`${height}: ${proof.code}`)
-      expect(proof.value.claim).toHaveLength(height < edge ? 2 : 1)
+      expect(proof.value.claim).toHaveLength(height < oldestRecent ? 2 : 1)
       const opened = openProof(chain.light, subject, proof.value)
       expect(opened).toMatchObject({ ok: true, value: { value: { height, hash: chain.blocks[height]!.hashBytes } } })
       expect(failed(chain.fileOf(subject))).toEqual([])
@@ -145,12 +145,12 @@ describe('forged era proofs', () => {
     ['a block record', () => chain.fileOf(record(5))]
   ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
     const file = make()
-    const fields = leaves(file as unknown as Json).filter(({ value }) => isHex(value))
+    const fields = jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value))
     expect(fields.filter(({ pointer }) => pointer.startsWith('/era/')).length).toBeGreaterThan(8)
     for (const { pointer, value } of fields) {
       if (/\/(path|index)$/.test(pointer)) continue
       const text = value as string
-      const report = checkProof(replaced(file, pointer, flip(text, Math.floor(text.length / 4), 1)), verifier)
+      const report = checkProof(withValueAt(file, pointer, flipBits(text, Math.floor(text.length / 4), 1)), verifier)
       expect({ pointer, ok: report.ok }).toEqual({ pointer, ok: false })
       expect(report.steps[report.failed!]!.inputs.map(input => input.pointer)).toContain(pointer)
     }
@@ -158,15 +158,15 @@ describe('forged era proofs', () => {
 
   it('rejects 4,000 random mutations without throwing', { tags: 'slow' }, () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
-    const known = files.map(file => leaves(file as unknown as Json).filter(({ value }) => isHex(value)))
+    const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
-      fc.property(fc.nat(1), fc.nat(), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.nat(3), (which, at, from, byte, bits, way) => {
+      fc.property(fc.nat(1), fc.nat(), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.nat(3), (which, at, from, byte, bits, mutation) => {
         const { pointer, value } = known[which]![at % known[which]!.length]!
         const text = value as string
         const other = known[1 - which]![from % known[1 - which]!.length]!.value as string
-        const altered = way === 0 ? other : way === 1 ? text.slice(2) : way === 2 ? `${text}00` : flip(text, byte % (text.length / 2), bits)
+        const altered = mutation === 0 ? other : mutation === 1 ? text.slice(2) : mutation === 2 ? `${text}00` : flipBits(text, byte % (text.length / 2), bits)
         if (altered === text) return
-        const parsed = parseProofFile(formatProofFile(replaced(files[which]!, pointer, altered)))
+        const parsed = parseProofFile(formatProofFile(withValueAt(files[which]!, pointer, altered)))
         if (parsed.ok) expect(checkProof(parsed.value, verifier).ok).toBe(false)
         else expect(parsed.code).toBe('bad-field')
       }),

@@ -15,13 +15,13 @@ import type { StateHeader } from '../light/schema'
 import { SETS_PATH } from '../light/stateHeader'
 import type { Checkpoint } from '../light/stateHeader'
 import { MAX_VALIDATORS } from '../limits'
-import { pastedJson } from '../pasted'
+import { extractPastedJson } from '../pasted'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { Genesis, Header, RecentBlocks, State, Transaction, TransactionList, ValidatorSets } from '../schema'
 import { blockHash, networkIdOf } from '../signing'
-import { climb, MAX_BRANCH, placeOf } from './branch'
-import type { Path, Walkable } from './branch'
+import { hashBranch, MAX_BRANCH_DEPTH, resolvePath } from './branch'
+import type { Path, CompositeSchema } from './branch'
 import { MAX_VALUE_BYTES } from './schema'
 import type { Claim, StateProof } from './schema'
 import { formatPath, parsePath } from './subject'
@@ -97,16 +97,16 @@ export interface ProofFile {
 
 // ----------------------------------------------------------------------------------------- writing
 
-function fileClaim(schema: Walkable, path: Path, value: Uint8Array, siblings: readonly Uint8Array[]): FileClaim {
-  const place = placeOf(schema, path)
-  assert(place.ok, 'a claim must have a path that exists in the schema')
-  const { gindex, type } = place.value
+function fileClaim(schema: CompositeSchema, path: Path, value: Uint8Array, siblings: readonly Uint8Array[]): FileClaim {
+  const target = resolvePath(schema, path)
+  assert(target.ok, 'a claim must have a path that exists in the schema')
+  const { gindex, type } = target.value
   const leaf = type.hashTreeRoot(type.deserialize(value))
-  const nodes = climb(leaf, gindex, siblings).map(({ parent }) => toHex(parent))
+  const nodes = hashBranch(leaf, gindex, siblings).map(({ parent }) => toHex(parent))
   return { path: formatPath(path), index: String(gindex), value: toHex(value), leaf: toHex(leaf), siblings: siblings.map(toHex), nodes }
 }
 
-function ofWire(schema: Walkable, { path, value, siblings }: Claim): FileClaim {
+function claimFromWire(schema: CompositeSchema, { path, value, siblings }: Claim): FileClaim {
   const steps = parsePath(fromUtf8(path) ?? '')
   assert(steps !== null, 'a verified claim must have a valid path')
   return fileClaim(schema, steps, value, siblings)
@@ -136,7 +136,7 @@ function fileHeader(networkId: Uint8Array, header: StateHeader): FileHeader {
  *   one. The last may be the proof's own header.
  * @param proof a proof that has already been verified
  */
-export function proofFile(genesis: Genesis, checkpoint: Checkpoint | null, steps: readonly StateHeader[], proof: StateProof): ProofFile {
+export function buildProofFile(genesis: Genesis, checkpoint: Checkpoint | null, steps: readonly StateHeader[], proof: StateProof): ProofFile {
   const networkId = networkIdOf(genesis)
   const { height } = proof.header.header
   const hash = blockHash(networkId, proof.header.header)
@@ -154,9 +154,9 @@ export function proofFile(genesis: Genesis, checkpoint: Checkpoint | null, steps
     genesis: toHex(encode(Genesis, genesis)),
     checkpoint: checkpoint === null ? null : { height: checkpoint.height, hash: toHex(checkpoint.hash) },
     chain: [...before, own],
-    claim: claim === undefined ? null : ofWire(State, claim),
-    era: era === undefined ? null : ofWire(RecentBlocks, era),
-    block: block === undefined ? null : { ...fileBlock(networkId, block.header), claim: ofWire(TransactionList, block.claim) }
+    claim: claim === undefined ? null : claimFromWire(State, claim),
+    era: era === undefined ? null : claimFromWire(RecentBlocks, era),
+    block: block === undefined ? null : { ...fileBlock(networkId, block.header), claim: claimFromWire(TransactionList, block.claim) }
   }
 }
 
@@ -166,91 +166,91 @@ export function formatProofFile({ era, ...file }: ProofFile): string {
 
 // ----------------------------------------------------------------------------------------- reading
 
-class Refused extends Error {
+class ProofFileError extends Error {
   constructor(readonly failure: Failure) {
     super(failure.detail)
   }
 }
 
-function refuse(pointer: string, expected: string): never {
-  throw new Refused(fail('bad-field', `${pointer === '' ? 'the file' : pointer}: expected ${expected}`))
+function rejectField(pointer: string, expected: string): never {
+  throw new ProofFileError(fail('bad-field', `${pointer === '' ? 'the file' : pointer}: expected ${expected}`))
 }
 
-function record<K extends string>(value: unknown, pointer: string, keys: readonly K[]): Record<K, unknown> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) refuse(pointer, 'an object')
+function readObject<K extends string>(value: unknown, pointer: string, keys: readonly K[]): Record<K, unknown> {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) rejectField(pointer, 'an object')
   const found = Object.keys(value)
-  const odd = found.find(key => !keys.includes(key as K)) ?? keys.find(key => !found.includes(key))
-  if (odd !== undefined) refuse(pointer, `the fields ${keys.join(', ')}; ${odd} is ${found.includes(odd) ? 'unknown' : 'missing'}`)
+  const badKey = found.find(key => !keys.includes(key as K)) ?? keys.find(key => !found.includes(key))
+  if (badKey !== undefined) rejectField(pointer, `the fields ${keys.join(', ')}; ${badKey} is ${found.includes(badKey) ? 'unknown' : 'missing'}`)
   return value as Record<K, unknown>
 }
 
-function listOf<T>(value: unknown, pointer: string, most: number, read: (item: unknown, pointer: string) => T): T[] {
-  if (!Array.isArray(value) || value.length > most) refuse(pointer, `a list of at most ${most} items`)
+function readList<T>(value: unknown, pointer: string, max: number, read: (item: unknown, pointer: string) => T): T[] {
+  if (!Array.isArray(value) || value.length > max) rejectField(pointer, `a list of at most ${max} items`)
   return value.map((item, i) => read(item, `${pointer}/${i}`))
 }
 
 /** Reads a hex string of exactly `length` bytes or, if `length` is omitted, at most `max` bytes. */
-function hex(value: unknown, pointer: string, { length, most = length ?? MAX_PART_BYTES }: { length?: number; most?: number } = {}): string {
-  const fits = typeof value === 'string' && value.length <= 2 * most && (length === undefined || value.length === 2 * length)
-  if (!fits || !/^(?:[0-9a-f]{2})*$/.test(value)) refuse(pointer, `${length ?? `at most ${most}`} bytes as lower-case hex`)
+function readHex(value: unknown, pointer: string, { length, max = length ?? MAX_PART_BYTES }: { length?: number; max?: number } = {}): string {
+  const fits = typeof value === 'string' && value.length <= 2 * max && (length === undefined || value.length === 2 * length)
+  if (!fits || !/^(?:[0-9a-f]{2})*$/.test(value)) rejectField(pointer, `${length ?? `at most ${max}`} bytes as lower-case hex`)
   return value
 }
 
-const hash = (value: unknown, pointer: string): string => hex(value, pointer, { length: 32 })
+const hash = (value: unknown, pointer: string): string => readHex(value, pointer, { length: 32 })
 
 function readClaim(value: unknown, pointer: string): FileClaim {
-  const claim = record(value, pointer, ['path', 'index', 'value', 'leaf', 'siblings', 'nodes'])
+  const claim = readObject(value, pointer, ['path', 'index', 'value', 'leaf', 'siblings', 'nodes'])
   const { path, index } = claim
-  if (typeof path !== 'string' || parsePath(path) === null) refuse(`${pointer}/path`, 'a path')
-  if (typeof index !== 'string' || !/^[1-9]\d{0,30}$/.test(index)) refuse(`${pointer}/index`, 'a generalised index')
+  if (typeof path !== 'string' || parsePath(path) === null) rejectField(`${pointer}/path`, 'a path')
+  if (typeof index !== 'string' || !/^[1-9]\d{0,30}$/.test(index)) rejectField(`${pointer}/index`, 'a generalised index')
   return {
     path,
     index,
-    value: hex(claim.value, `${pointer}/value`, { most: MAX_VALUE_BYTES }),
+    value: readHex(claim.value, `${pointer}/value`, { max: MAX_VALUE_BYTES }),
     leaf: hash(claim.leaf, `${pointer}/leaf`),
-    siblings: listOf(claim.siblings, `${pointer}/siblings`, MAX_BRANCH, hash),
-    nodes: listOf(claim.nodes, `${pointer}/nodes`, MAX_BRANCH, hash)
+    siblings: readList(claim.siblings, `${pointer}/siblings`, MAX_BRANCH_DEPTH, hash),
+    nodes: readList(claim.nodes, `${pointer}/nodes`, MAX_BRANCH_DEPTH, hash)
   }
 }
 
 function readBlock(value: unknown, pointer: string): FileBlock {
-  const block = record(value, pointer, ['header', 'hash'])
-  return { header: hex(block.header, `${pointer}/header`), hash: hash(block.hash, `${pointer}/hash`) }
+  const block = readObject(value, pointer, ['header', 'hash'])
+  return { header: readHex(block.header, `${pointer}/header`), hash: hash(block.hash, `${pointer}/hash`) }
 }
 
 function readHeader(value: unknown, pointer: string): FileHeader {
-  const entry = record(value, pointer, ['header', 'hash', 'descendants', 'certificate', 'sets', 'anchor'])
+  const entry = readObject(value, pointer, ['header', 'hash', 'descendants', 'certificate', 'sets', 'anchor'])
   return {
-    header: hex(entry.header, `${pointer}/header`),
+    header: readHex(entry.header, `${pointer}/header`),
     hash: hash(entry.hash, `${pointer}/hash`),
-    descendants: listOf(entry.descendants, `${pointer}/descendants`, MAX_DESCENDANTS, readBlock),
-    certificate: listOf(entry.certificate, `${pointer}/certificate`, MAX_VALIDATORS, (item, at) => {
-      const { voter, signature } = record(item, at, ['voter', 'signature'])
-      return { voter: hash(voter, `${at}/voter`), signature: hex(signature, `${at}/signature`, { length: 64 }) }
+    descendants: readList(entry.descendants, `${pointer}/descendants`, MAX_DESCENDANTS, readBlock),
+    certificate: readList(entry.certificate, `${pointer}/certificate`, MAX_VALIDATORS, (item, at) => {
+      const { voter, signature } = readObject(item, at, ['voter', 'signature'])
+      return { voter: hash(voter, `${at}/voter`), signature: readHex(signature, `${at}/signature`, { length: 64 }) }
     }),
     sets: readClaim(entry.sets, `${pointer}/sets`),
-    anchor: entry.anchor === null ? null : hex(entry.anchor, `${pointer}/anchor`)
+    anchor: entry.anchor === null ? null : readHex(entry.anchor, `${pointer}/anchor`)
   }
 }
 
 function readFile(value: unknown): ProofFile {
-  const { format, version, ...rest } = typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
-  if (format !== PROOF_FORMAT) throw new Refused(fail('bad-format', `this is not a ${PROOF_FORMAT} file`))
+  const { format, version, ...otherFields } = typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
+  if (format !== PROOF_FORMAT) throw new ProofFileError(fail('bad-format', `this is not a ${PROOF_FORMAT} file`))
   if (version !== PROOF_VERSION && version !== PROOF_VERSION_ERA)
-    throw new Refused(fail('bad-version', `version ${String(version)} is not supported (expected ${PROOF_VERSION} or ${PROOF_VERSION_ERA})`))
+    throw new ProofFileError(fail('bad-version', `version ${String(version)} is not supported (expected ${PROOF_VERSION} or ${PROOF_VERSION_ERA})`))
   const fields = ['network', 'genesis', 'checkpoint', 'chain', 'claim', 'block'] as const
-  const file: Partial<Record<'era', unknown>> & Record<(typeof fields)[number], unknown> = record(
-    rest,
+  const file: Partial<Record<'era', unknown>> & Record<(typeof fields)[number], unknown> = readObject(
+    otherFields,
     '',
     version === PROOF_VERSION ? fields : [...fields, 'era' as const]
   )
-  const chain = listOf(file.chain, '/chain', MAX_CHAIN, readHeader)
-  if (chain.length === 0) refuse('/chain', 'at least one state header')
+  const chain = readList(file.chain, '/chain', MAX_CHAIN, readHeader)
+  if (chain.length === 0) rejectField('/chain', 'at least one state header')
   return {
     format: PROOF_FORMAT,
     version,
     network: hash(file.network, '/network'),
-    genesis: hex(file.genesis, '/genesis'),
+    genesis: readHex(file.genesis, '/genesis'),
     checkpoint: file.checkpoint === null ? null : readCheckpoint(file.checkpoint),
     chain,
     claim: file.claim === null ? null : readClaim(file.claim, '/claim'),
@@ -260,13 +260,13 @@ function readFile(value: unknown): ProofFile {
 }
 
 function readCheckpoint(value: unknown): ProofFile['checkpoint'] {
-  const { height, hash: block } = record(value, '/checkpoint', ['height', 'hash'])
-  if (typeof height !== 'number' || !Number.isInteger(height) || height < 0 || height >= 2 ** 32) refuse('/checkpoint/height', 'a height')
+  const { height, hash: block } = readObject(value, '/checkpoint', ['height', 'hash'])
+  if (typeof height !== 'number' || !Number.isInteger(height) || height < 0 || height >= 2 ** 32) rejectField('/checkpoint/height', 'a height')
   return { height, hash: hash(block, '/checkpoint/hash') }
 }
 
 function readClaimedBlock(value: unknown): ProofFile['block'] {
-  const { claim, ...block } = record(value, '/block', ['header', 'hash', 'claim'])
+  const { claim, ...block } = readObject(value, '/block', ['header', 'hash', 'claim'])
   return { ...readBlock(block, '/block'), claim: readClaim(claim, '/block/claim') }
 }
 
@@ -279,14 +279,14 @@ export function parseProofFile(text: string): Result<ProofFile> {
   if (text.length > MAX_FILE_CHARS) return fail('too-large', `the file has ${text.length} characters, but the limit is ${MAX_FILE_CHARS}`)
   let value: unknown
   try {
-    value = JSON.parse(pastedJson(text))
+    value = JSON.parse(extractPastedJson(text))
   } catch (error) {
     return fail('not-json', error instanceof Error ? error.message : String(error))
   }
   try {
     return ok(readFile(value))
   } catch (error) {
-    if (error instanceof Refused) return error.failure
+    if (error instanceof ProofFileError) return error.failure
     throw error
   }
 }

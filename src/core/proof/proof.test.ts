@@ -9,13 +9,13 @@ import { State, VOTE_FINALISE } from '../schema'
 import { blockHash } from '../signing'
 import { createLightChain, finalisedBy, headerOver } from '../testing/lightChain'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock, signerAt } from '../testing/network'
-import { flip, isHex, leaves, replaced } from '../testing/alteredProof'
+import { flipBits, isHex, jsonLeaves, withValueAt } from '../testing/alteredProof'
 import type { Json } from '../testing/alteredProof'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { climb, depthOf, placeOf } from './branch'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { hashBranch, depthOf, resolvePath } from './branch'
 import { checkProof } from './check'
 import type { ProofReport } from './check'
-import { formatProofFile, parseProofFile, proofFile } from './file'
+import { formatProofFile, parseProofFile, buildProofFile } from './file'
 import type { ProofFile } from './file'
 import { AGENTS_PATH, prove } from './prove'
 import { StateProof } from './schema'
@@ -23,7 +23,7 @@ import { formatPath, formatSubject, parseSubject } from './subject'
 import type { Subject } from './subject'
 import { openProof } from './verify'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 /** Builds a chain of five blocks with four founders. The third block contains transfers. */
 function smallChain() {
@@ -48,14 +48,14 @@ function smallChain() {
   const fileOf = (subject: Subject, height = 5): ProofFile => {
     const proof = proofOf(subject, height)
     if (!proof.ok) throw new Error(proof.code)
-    return proofFile(network.genesis, null, [], proof.value)
+    return buildProofFile(network.genesis, null, [], proof.value)
   }
   return { network, blocks, shown, proofOf, fileOf, light: lightNetwork(network.genesis) }
 }
 
 const chain = smallChain()
 const agent: Subject = { kind: 'agent', key: chain.network.signers[3]!.publicKey }
-const transaction: Subject = { kind: 'transaction', block: chain.blocks[3]!.hashBytes, place: 1 }
+const transaction: Subject = { kind: 'transaction', block: chain.blocks[3]!.hashBytes, index: 1 }
 const sets: Subject = { kind: 'state', path: SETS_PATH }
 const treasury: Subject = { kind: 'state', path: ['agents', 'treasury'] }
 
@@ -67,7 +67,7 @@ function longFile(): ProofFile {
   const long = createLightChain({ founders: 4, blocks: 300, changes: 2, replaced: 4 })
   const proof = prove(long.network.networkId, long.headers.at(-1)!, long.state, { kind: 'agent', key: signerAt(2).publicKey }, () => null)
   if (!proof.ok) throw new Error(proof.code)
-  return proofFile(long.genesis, null, long.headers, proof.value)
+  return buildProofFile(long.genesis, null, long.headers, proof.value)
 }
 
 function failedSteps(report: ProofReport): string[] {
@@ -99,9 +99,9 @@ describe('state proofs', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
     const bytes = encode(StateProof, proof.value)
-    const again = decode(StateProof, bytes)
-    if (!again.ok) throw new Error(again.code)
-    const opened = openProof(chain.light, agent, again.value)
+    const decoded = decode(StateProof, bytes)
+    if (!decoded.ok) throw new Error(decoded.code)
+    const opened = openProof(chain.light, agent, decoded.value)
     if (!opened.ok) throw new Error(opened.code)
     expect(opened.value.value).toEqual(chain.blocks[5]!.state!.agent(chain.network.signers[3]!.publicKey))
     expect(bytes.length).toBeLessThan(4096)
@@ -115,8 +115,8 @@ describe('state proofs', () => {
 
   it('returns a specific error code when it cannot build a proof', () => {
     expect(chain.proofOf({ kind: 'agent', key: new Uint8Array(32) })).toMatchObject({ code: 'unknown-agent' })
-    expect(chain.proofOf({ kind: 'transaction', block: new Uint8Array(32), place: 0 })).toMatchObject({ code: 'unknown-block' })
-    expect(chain.proofOf({ kind: 'transaction', block: chain.blocks[3]!.hashBytes, place: 9 })).toMatchObject({ code: 'not-there' })
+    expect(chain.proofOf({ kind: 'transaction', block: new Uint8Array(32), index: 0 })).toMatchObject({ code: 'unknown-block' })
+    expect(chain.proofOf({ kind: 'transaction', block: chain.blocks[3]!.hashBytes, index: 9 })).toMatchObject({ code: 'not-there' })
     expect(chain.proofOf(transaction, 2)).toMatchObject({ code: 'not-yet' })
     expect(chain.proofOf({ kind: 'state', path: [...AGENTS_PATH, 4] })).toMatchObject({ code: 'not-there' })
     for (const subject of ['', 'agent/00', 'state/nothing', 'state/..', 'transaction/x/1', `agent/${'00'.repeat(32)}/balance`, 'x'.repeat(5000), undefined, 7])
@@ -144,16 +144,16 @@ describe('state proofs', () => {
 describe('path resolution from the schema', () => {
   it('produces one branch level for each level of the resolved index', () => {
     for (const path of [SETS_PATH, treasury.kind === 'state' ? treasury.path : [], [...AGENTS_PATH, 1_000_000, 'name']]) {
-      const place = placeOf(State, path)
+      const place = resolvePath(State, path)
       if (!place.ok) throw new Error(place.code)
       const siblings = Array.from({ length: depthOf(place.value.gindex) }, () => new Uint8Array(32))
-      expect(climb(new Uint8Array(32), place.value.gindex, siblings)).toHaveLength(siblings.length)
+      expect(hashBranch(new Uint8Array(32), place.value.gindex, siblings)).toHaveLength(siblings.length)
     }
   })
 
   it.each([[[]], [['nothing']], [[...AGENTS_PATH, -1]], [[...AGENTS_PATH, 2 ** 40]], [[...AGENTS_PATH, 'length']], [[...AGENTS_PATH, 0, 'name', 3]], [[0]]])(
     'rejects the path %j',
-    path => expect(placeOf(State, path)).toMatchObject({ ok: false, code: 'bad-path' })
+    path => expect(resolvePath(State, path)).toMatchObject({ ok: false, code: 'bad-path' })
   )
 })
 
@@ -180,8 +180,8 @@ describe('forged proofs', () => {
     }))
     if (!named.ok || !inBlock.ok) throw new Error('could not build the parts of the forged proof')
     const forged = { ...named.value, block: [{ header, claim: inBlock.value.block[0]!.claim }] }
-    expect(openProof(chain.light, { kind: 'transaction', block: hash, place: 1 }, forged)).toMatchObject({ code: 'other-subject' })
-    const report = checkProof(proofFile(chain.network.genesis, null, [], forged), verifier)
+    expect(openProof(chain.light, { kind: 'transaction', block: hash, index: 1 }, forged)).toMatchObject({ code: 'other-subject' })
+    const report = checkProof(buildProofFile(chain.network.genesis, null, [], forged), verifier)
     expect(failedSteps(report)).toEqual(['block ancestor bad-path'])
     expect(honest.block?.hash).not.toBe(toHex(hash))
   })
@@ -218,12 +218,12 @@ describe('locating tampered bytes', () => {
     ['an agent after two validator set changes', longFile]
   ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
     const file = make()
-    const fields = leaves(file as unknown as Json).filter(({ pointer }) => !/^\/(format|version)$/.test(pointer))
+    const fields = jsonLeaves(file as unknown as Json).filter(({ pointer }) => !/^\/(format|version)$/.test(pointer))
     expect(fields.length).toBeGreaterThan(40)
     for (const { pointer, value } of fields) {
       if (/\/(path|index)$/.test(pointer)) continue
       const text = value as string
-      const altered = replaced(file, pointer, flip(text, Math.floor(text.length / 4), 1))
+      const altered = withValueAt(file, pointer, flipBits(text, Math.floor(text.length / 4), 1))
       const report = checkProof(altered, verifier)
       expect({ pointer, ok: report.ok }).toEqual({ pointer, ok: false })
       const first = report.steps[report.failed!]!
@@ -233,10 +233,10 @@ describe('locating tampered bytes', () => {
 
   it('pinpoints every altered byte of the value, the branch and the header', { tags: 'slow' }, () => {
     const file = chain.fileOf(agent)
-    for (const { pointer, value } of leaves(file as unknown as Json)) {
+    for (const { pointer, value } of jsonLeaves(file as unknown as Json)) {
       if (!isHex(value) || !/^\/(claim\/(value|leaf|siblings|nodes)|chain\/0\/(header|hash)$)/.test(pointer)) continue
       for (let byte = 0; byte < value.length / 2; byte++) {
-        const report = checkProof(replaced(file, pointer, flip(value, byte, 0x10)), verifier)
+        const report = checkProof(withValueAt(file, pointer, flipBits(value, byte, 0x10)), verifier)
         expect(report.ok).toBe(false)
         expect(report.steps[report.failed!]!.inputs.map(input => input.pointer)).toContain(pointer)
       }
@@ -246,24 +246,24 @@ describe('locating tampered bytes', () => {
   it('detects an altered path, an altered index, or both', () => {
     const file = chain.fileOf(agent)
     const index = file.claim!.index
-    for (const altered of [replaced(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), replaced(file, '/claim/index', String(BigInt(index) ^ 1n))])
+    for (const altered of [withValueAt(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), withValueAt(file, '/claim/index', String(BigInt(index) ^ 1n))])
       expect(checkProof(altered, verifier).steps.find(step => !step.ok)).toMatchObject({ kind: 'path', code: 'bad-index' })
-    const both = replaced(replaced(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), '/claim/index', String(BigInt(index) ^ 1n))
+    const both = withValueAt(withValueAt(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), '/claim/index', String(BigInt(index) ^ 1n))
     expect(checkProof(both, verifier).steps.find(step => !step.ok)).toMatchObject({ kind: 'pair', code: 'hash-mismatch' })
   })
 
   it('rejects 10,000 random mutations of valid proofs without throwing', { tags: 'slow' }, () => {
     const files = [chain.fileOf(agent), chain.fileOf(transaction), chain.fileOf(sets), chain.fileOf(treasury)]
-    const known = files.map(file => leaves(file as unknown as Json).filter(({ value }) => isHex(value)))
+    const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
-      fc.property(fc.nat(files.length - 1), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.nat(3), (which, at, byte, bits, way) => {
+      fc.property(fc.nat(files.length - 1), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.nat(3), (which, at, byte, bits, mutation) => {
         const file = files[which]!
         const { pointer, value } = known[which]![at % known[which]!.length]!
         const text = value as string
         const other = known[(which + 1) % files.length]![at % known[(which + 1) % files.length]!.length]!.value as string
-        const altered = way === 0 ? other : way === 1 ? text.slice(2) : way === 2 ? `${text}00` : flip(text, byte % (text.length / 2), bits)
+        const altered = mutation === 0 ? other : mutation === 1 ? text.slice(2) : mutation === 2 ? `${text}00` : flipBits(text, byte % (text.length / 2), bits)
         if (altered === text) return
-        const parsed = parseProofFile(JSON.stringify(replaced(file, pointer, altered)))
+        const parsed = parseProofFile(JSON.stringify(withValueAt(file, pointer, altered)))
         if (parsed.ok) expect(checkProof(parsed.value, verifier).ok).toBe(false)
         else expect(parsed.code).toBe('bad-field')
       }),

@@ -11,8 +11,8 @@ import { blockHash } from '../signing'
 import { getNode } from '../ssz'
 import type { MerkleNode } from '../ssz'
 import type { WorldState } from '../state/worldState'
-import { branchOf, placeOf } from './branch'
-import type { Path, Walkable } from './branch'
+import { branchOf, resolvePath } from './branch'
+import type { Path, CompositeSchema } from './branch'
 import { MAX_VALUE_BYTES } from './schema'
 import type { Claim, StateProof } from './schema'
 import { formatPath } from './subject'
@@ -24,15 +24,15 @@ import type { Subject } from './subject'
 const RECENT_PATH: Path = ['blocks', 'recent']
 
 /** Returns the state path of a recent ancestor's hash. */
-export function recentPath(height: number): Path {
-  return [...recordPlace(height), 'hash']
+export function recentHashPath(height: number): Path {
+  return [...recentRecordPath(height), 'hash']
 }
 
 /**
  * Returns the state path of an ancestor's record. The path is valid only while the ancestor is
  * recent.
  */
-export function recordPlace(height: number): Path {
+export function recentRecordPath(height: number): Path {
   return [...RECENT_PATH, height % RECENT_HASHES]
 }
 
@@ -57,8 +57,8 @@ export function eraOf(height: number): number {
  * Returns true if the state at `stateHeight` still holds this ancestor's record, and false if it
  * holds only the root of the ancestor's era.
  */
-export function isRecent(height: number, shown: number): boolean {
-  return height >= shown - RECENT_HASHES
+export function isRecent(height: number, stateHeight: number): boolean {
+  return height >= stateHeight - RECENT_HASHES
 }
 
 /**
@@ -76,12 +76,12 @@ export const AGENTS_PATH: Path = ['agents', 'records']
  * @returns the claim, or `bad-path`, `not-there` for an index beyond the end of a list, or
  *   `too-large` for a value that must be proved in parts
  */
-function proveValue(schema: Walkable, root: MerkleNode, path: Path): Result<Claim> {
-  const place = placeOf(schema, path)
-  if (!place.ok) return place
-  const { gindex, type } = place.value
-  const end = endOfList(schema, root, path)
-  if (end !== null) return end
+function proveValue(schema: CompositeSchema, root: MerkleNode, path: Path): Result<Claim> {
+  const target = resolvePath(schema, path)
+  if (!target.ok) return target
+  const { gindex, type } = target.value
+  const outOfBounds = checkListBounds(schema, root, path)
+  if (outOfBounds !== null) return outOfBounds
   const node = getNode(root, gindex)
   const value = encode(type, type.tree_toValue(node))
   if (value.length > MAX_VALUE_BYTES) return fail('too-large', `the value is too large to prove (${value.length} bytes); request a part of it`)
@@ -92,10 +92,10 @@ function proveValue(schema: Walkable, root: MerkleNode, path: Path): Result<Clai
  * Fails if an index in the path is beyond the end of its list. The tree holds zero padding there,
  * which must not be proved as a value.
  */
-function endOfList(schema: Walkable, root: MerkleNode, path: Path): Failure | null {
+function checkListBounds(schema: CompositeSchema, root: MerkleNode, path: Path): Failure | null {
   for (const [i, step] of path.entries()) {
     if (typeof step !== 'number') continue
-    const found = placeOf(schema, path.slice(0, i))
+    const found = resolvePath(schema, path.slice(0, i))
     const list = found.ok ? found.value : { gindex: 1n, type: schema }
     const { tree_getLength: lengthOf } = list.type as { tree_getLength?: (node: MerkleNode) => number }
     const length = lengthOf?.call(list.type, getNode(root, list.gindex)) ?? Infinity
@@ -104,7 +104,7 @@ function endOfList(schema: Walkable, root: MerkleNode, path: Path): Failure | nu
   return null
 }
 
-export interface Body {
+export interface BlockBody {
   header: Header
   transactions: readonly Transaction[]
 }
@@ -126,13 +126,13 @@ export function prove(
   header: StateHeader,
   state: WorldState,
   subject: Subject,
-  body: (hash: Uint8Array) => Body | null,
+  body: (hash: Uint8Array) => BlockBody | null,
   era: EraLookup = () => null
 ): Result<StateProof> {
   if (subject.kind === 'head') return ok({ header, claim: [], block: [] })
   if (subject.kind === 'transaction') {
     const found = body(subject.block)
-    return found === null ? fail('unknown-block', 'this node has no final block with this hash') : proveTransaction(networkId, header, state, found, subject.place, era)
+    return found === null ? fail('unknown-block', 'this node has no final block with this hash') : proveTransaction(networkId, header, state, found, subject.index, era)
   }
   if (subject.kind === 'block') {
     const claims = proveAncestor(state, header.header.height, subject.height, [], era)
@@ -148,31 +148,31 @@ export function prove(
  * For each kind of record that is requested by key, the path of its list and the field that holds
  * the key.
  */
-export const RECORDS = {
+export const KEYED_RECORDS = {
   agent: { path: ['agents', 'records'], key: 'publicKey' },
   alliance: { path: ['social', 'alliances'], key: 'id' },
   meme: { path: ['memes', 'records'], key: 'id' }
 } as const
 
 function recordPath(state: WorldState, { kind, key }: Extract<Subject, { key: Uint8Array }>): Path | null {
-  const place = kind === 'agent' ? state.place(key) : placeById(state, kind, key)
-  return place === null ? null : [...RECORDS[kind].path, place]
+  const index = kind === 'agent' ? state.positionOf(key) : indexById(state, kind, key)
+  return index === null ? null : [...KEYED_RECORDS[kind].path, index]
 }
 
-function placeById(state: WorldState, kind: 'alliance' | 'meme', id: Uint8Array): number | null {
+function indexById(state: WorldState, kind: 'alliance' | 'meme', id: Uint8Array): number | null {
   const records = kind === 'meme' ? state.view.memes.records : state.view.social.alliances
-  const places = kind === 'meme' ? state.index.memes.places(id) : state.index.alliances.places(id)
-  return places.find(place => place < records.length && equalBytes(records.getReadonly(place).id, id)) ?? null
+  const candidates = kind === 'meme' ? state.index.memes.positions(id) : state.index.alliances.positions(id)
+  return candidates.find(index => index < records.length && equalBytes(records.getReadonly(index).id, id)) ?? null
 }
 
 /**
  * Proves all or part of an ancestor's record. A recent record takes one claim against the state
  * root. An older one takes two: the era root, and the record within the era.
  */
-function proveAncestor(state: WorldState, shown: number, height: number, part: Path, era: EraLookup): Result<Claim[]> {
-  if (height >= shown) return fail('not-yet', 'the block is newer than the latest state that can be proved')
-  if (isRecent(height, shown)) {
-    const claim = proveValue(State, state.view.node, [...recordPlace(height), ...part])
+function proveAncestor(state: WorldState, stateHeight: number, height: number, part: Path, era: EraLookup): Result<Claim[]> {
+  if (height >= stateHeight) return fail('not-yet', 'the block is newer than the latest state that can be proved')
+  if (isRecent(height, stateHeight)) {
+    const claim = proveValue(State, state.view.node, [...recentRecordPath(height), ...part])
     return claim.ok ? ok([claim.value]) : claim
   }
   const records = era(eraOf(height))
@@ -187,21 +187,21 @@ function proveAncestor(state: WorldState, shown: number, height: number, part: P
 
 function proveTransaction(
   networkId: Uint8Array,
-  shown: StateHeader,
+  stateHeader: StateHeader,
   state: WorldState,
-  { header, transactions }: Body,
-  place: number,
+  { header, transactions }: BlockBody,
+  index: number,
   era: EraLookup
 ): Result<StateProof> {
-  if (place >= transactions.length) return fail('not-there', `the block has only ${transactions.length} transactions`)
-  const inner = proveValue(TransactionList, TransactionList.toViewDU([...transactions]).node, [place])
+  if (index >= transactions.length) return fail('not-there', `the block has only ${transactions.length} transactions`)
+  const inner = proveValue(TransactionList, TransactionList.toViewDU([...transactions]).node, [index])
   if (!inner.ok) return inner
   const block = [{ header, claim: inner.value }]
   const hash = blockHash(networkId, header)
-  if (equalBytes(hash, blockHash(networkId, shown.header))) return ok({ header: shown, claim: [], block })
-  const outer = proveAncestor(state, shown.header.height, header.height, ['hash'], era)
+  if (equalBytes(hash, blockHash(networkId, stateHeader.header))) return ok({ header: stateHeader, claim: [], block })
+  const outer = proveAncestor(state, stateHeader.header.height, header.height, ['hash'], era)
   if (!outer.ok) return outer
   return equalBytes(outer.value.at(-1)!.value, hash)
-    ? ok({ header: shown, claim: outer.value, block })
+    ? ok({ header: stateHeader, claim: outer.value, block })
     : fail('unknown-block', 'a different block is final at this height')
 }

@@ -6,7 +6,7 @@ import { StateHeader } from '../light/schema'
 import { Header } from '../schema'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType } from '../ssz'
 import type { ValueOf } from '../ssz'
-import { MAX_BRANCH } from './branch'
+import { MAX_BRANCH_DEPTH } from './branch'
 import { MAX_SUBJECT_CHARS } from './subject'
 
 /**
@@ -21,7 +21,7 @@ export const MAX_CODE_CHARS = 32
 export const Claim = new ContainerType({
   path: new ByteListType(MAX_SUBJECT_CHARS),
   value: new ByteListType(MAX_VALUE_BYTES),
-  siblings: new ListCompositeType(new ByteVectorType(32), MAX_BRANCH)
+  siblings: new ListCompositeType(new ByteVectorType(32), MAX_BRANCH_DEPTH)
 })
 export type Claim = ValueOf<typeof Claim>
 

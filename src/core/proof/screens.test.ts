@@ -8,7 +8,7 @@ import { certificateFor } from '../testing/network'
 import { makeStateHeader } from '../light/stateHeader'
 import { VOTE_FINALISE } from '../schema'
 import { socialHistory } from '../testing/socialHistory'
-import { prove, recentPath } from './prove'
+import { prove, recentHashPath } from './prove'
 import { formatPath, parseSubject } from './subject'
 
 describe('proof subjects used by the UI', () => {
@@ -26,7 +26,7 @@ describe('proof subjects used by the UI', () => {
     'state/social/drama',
     'state/social/conflicts/0',
     'state/blocks/validators',
-    `state/${formatPath(recentPath(2))}`,
+    `state/${formatPath(recentHashPath(2))}`,
     'head'
   ])('proves %s', text => {
     const subject = parseSubject(text)

@@ -8,7 +8,7 @@ import { fromHex, toHex } from '../bytes'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
 import { State } from '../schema'
-import { placeOf } from './branch'
+import { resolvePath } from './branch'
 import type { Path } from './branch'
 
 /**
@@ -24,7 +24,7 @@ export type Subject =
    * belongs to.
    */
   | { kind: 'agent' | 'alliance' | 'meme'; key: Uint8Array }
-  | { kind: 'transaction'; block: Uint8Array; place: number }
+  | { kind: 'transaction'; block: Uint8Array; index: number }
   /** The record of an ancestor of any age. */
   | { kind: 'block'; height: number }
   | { kind: 'state'; path: Path }
@@ -51,7 +51,7 @@ export function formatSubject(subject: Subject): string {
     case 'meme':
       return `${subject.kind}/${toHex(subject.key)}`
     case 'transaction':
-      return `transaction/${toHex(subject.block)}/${subject.place}`
+      return `transaction/${toHex(subject.block)}/${subject.index}`
     case 'block':
       return `block/${subject.height}`
     case 'state':
@@ -70,7 +70,7 @@ export function parseSubject(text: unknown): Result<Subject> {
   const path = parsePath(text.replace(/^[a-z]+\//, ''))
   const [kind, first = '', second, ...more] = text.split('/')
   if (text.length > MAX_SUBJECT_CHARS) return bad
-  if (kind === 'state') return path !== null && placeOf(State, path).ok ? ok({ kind, path }) : bad
+  if (kind === 'state') return path !== null && resolvePath(State, path).ok ? ok({ kind, path }) : bad
   if (kind === 'block') return second === undefined && /^(?:0|[1-9]\d{0,9})$/.test(first) && Number(first) < 2 ** 32 ? ok({ kind, height: Number(first) }) : bad
   const key = fromHex(first)
   if (key?.length !== 32 || more.length > 0) return bad

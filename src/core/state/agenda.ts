@@ -17,51 +17,51 @@ export const DUE_CONFLICT = 2
  */
 export const MAX_DUE_PER_BLOCK = 16
 
-function soonerFirst(a: AgendaEntry, b: AgendaEntry): number {
+function compareEntries(a: AgendaEntry, b: AgendaEntry): number {
   return a.at - b.at || a.kind - b.kind || a.place - b.place
 }
 
 /** @returns whether the agenda can hold `entries` more entries */
-export function hasRoom(edit: StateEdit, entries: number): boolean {
+export function hasAgendaCapacity(edit: StateEdit, entries: number): boolean {
   return edit.view.social.agenda.length + entries <= MAX_AGENDA
 }
 
 export function schedule(edit: StateEdit, entry: AgendaEntry): void {
   const { agenda } = edit.view.social
-  const at = (place: number): AgendaEntry => agenda.getReadonly(place).toValue()
-  let place = agenda.length
+  const at = (position: number): AgendaEntry => agenda.getReadonly(position).toValue()
+  let position = agenda.length
   agenda.push(AgendaEntry.toViewDU(entry))
-  while (place > 0) {
-    const parent = (place - 1) >>> 1
-    if (soonerFirst(at(parent), entry) <= 0) break
-    agenda.set(place, AgendaEntry.toViewDU(at(parent)))
-    place = parent
+  while (position > 0) {
+    const parent = (position - 1) >>> 1
+    if (compareEntries(at(parent), entry) <= 0) break
+    agenda.set(position, AgendaEntry.toViewDU(at(parent)))
+    position = parent
   }
-  agenda.set(place, AgendaEntry.toViewDU(entry))
+  agenda.set(position, AgendaEntry.toViewDU(entry))
 }
 
 /** Removes and returns the earliest entry, or returns null if no entry is due at `height`. */
-export function takeDue(edit: StateEdit, height: number): AgendaEntry | null {
+export function popDueEntry(edit: StateEdit, height: number): AgendaEntry | null {
   const { agenda } = edit.view.social
   if (agenda.length === 0) return null
   const first = agenda.getReadonly(0).toValue()
   if (first.at > height) return null
   const last = agenda.getReadonly(agenda.length - 1).toValue()
   edit.view.social.agenda = agenda.sliceTo(agenda.length - 2)
-  if (edit.view.social.agenda.length > 0) sink(edit, last)
+  if (edit.view.social.agenda.length > 0) siftDown(edit, last)
   return first
 }
 
 /** Puts `entry` at the root of the heap and moves it down until the heap order is restored. */
-function sink(edit: StateEdit, entry: AgendaEntry): void {
+function siftDown(edit: StateEdit, entry: AgendaEntry): void {
   const { agenda } = edit.view.social
-  const at = (place: number): AgendaEntry => agenda.getReadonly(place).toValue()
-  let place = 0
-  for (let child = 1; child < agenda.length; child = 2 * place + 1) {
-    if (child + 1 < agenda.length && soonerFirst(at(child + 1), at(child)) < 0) child++
-    if (soonerFirst(entry, at(child)) <= 0) break
-    agenda.set(place, AgendaEntry.toViewDU(at(child)))
-    place = child
+  const at = (position: number): AgendaEntry => agenda.getReadonly(position).toValue()
+  let position = 0
+  for (let child = 1; child < agenda.length; child = 2 * position + 1) {
+    if (child + 1 < agenda.length && compareEntries(at(child + 1), at(child)) < 0) child++
+    if (compareEntries(entry, at(child)) <= 0) break
+    agenda.set(position, AgendaEntry.toViewDU(at(child)))
+    position = child
   }
-  agenda.set(place, AgendaEntry.toViewDU(entry))
+  agenda.set(position, AgendaEntry.toViewDU(entry))
 }

@@ -4,7 +4,7 @@ import { AGENT_ACTIVE } from '../schema'
 import { agentIdOf } from '../signing'
 
 /** A new agent starts with a neutral reputation, in permille. */
-const FIRST_REPUTATION = 500
+const INITIAL_REPUTATION = 500
 
 /** @param height the height of the registering block, which initialises all height fields */
 export function newAgent(publicKey: Uint8Array, name: Uint8Array, balance: bigint, height: number): Omit<AgentRecord, 'next'> {
@@ -14,7 +14,7 @@ export function newAgent(publicKey: Uint8Array, name: Uint8Array, balance: bigin
     name,
     personality: 0,
     traitsHash: new Uint8Array(32),
-    reputation: FIRST_REPUTATION,
+    reputation: INITIAL_REPUTATION,
     alliances: [],
     status: AGENT_ACTIVE,
     lastActivity: height,

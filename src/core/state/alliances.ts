@@ -13,7 +13,7 @@ import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, AL
 import { DUE_ALLIANCE, schedule } from './agenda'
 import { recordDrama } from './drama'
 import { linkAt, unlink } from './orderedList'
-import { adjustTrust, TRUST_OF } from './trust'
+import { adjustTrust, TRUST_DELTA } from './trust'
 import { allianceOrder } from './worldState'
 import type { StateEdit, StateReader } from './worldState'
 
@@ -35,7 +35,7 @@ export function newOffer(id: Uint8Array, number: number, offer: AllianceOffer, h
 /**
  * Returns the record with the member's signature added. The last signature activates the alliance.
  */
-export function signedBy(record: AllianceRecord, member: Uint8Array, height: number): AllianceRecord {
+export function withMemberSignature(record: AllianceRecord, member: Uint8Array, height: number): AllianceRecord {
   const { members, terms } = record.offer
   const signed = record.signed | (1 << members.findIndex(other => equalBytes(other, member)))
   if (signed !== (1 << members.length) - 1) return { ...record, signed }
@@ -43,7 +43,7 @@ export function signedBy(record: AllianceRecord, member: Uint8Array, height: num
 }
 
 /** Returns the status after the deadline: an active alliance expires, and an open offer lapses. */
-export const timeOver = ({ status }: AllianceRecord): Pick<AllianceRecord, 'status'> => ({
+export const statusAfterDeadline = ({ status }: AllianceRecord): Pick<AllianceRecord, 'status'> => ({
   status: status === ALLIANCE_ACTIVE ? ALLIANCE_EXPIRED : ALLIANCE_LAPSED
 })
 
@@ -56,32 +56,32 @@ export function hasEnded({ status }: AllianceRecord): boolean {
  * Whether a new offer can be stored. Records form a ring buffer, and the oldest record is
  * overwritten only if it has ended.
  */
-export function hasPlace(state: StateReader): boolean {
+export function hasAllianceCapacity(state: StateReader): boolean {
   const { allianceCount, alliances } = state.view.social
-  const place = allianceCount % MAX_ALLIANCES
-  return place >= alliances.length || hasEnded(alliances.getReadonly(place).toValue())
+  const position = allianceCount % MAX_ALLIANCES
+  return position >= alliances.length || hasEnded(alliances.getReadonly(position).toValue())
 }
 
 /** Stores a new offer and adds the signature of the agent that proposed it. */
 export function offerAlliance(edit: StateEdit, id: Uint8Array, offer: AllianceOffer, height: number): void {
   const { social } = edit.view
   const number = social.allianceCount++
-  const place = number % MAX_ALLIANCES
+  const position = number % MAX_ALLIANCES
   const order = allianceOrder(edit.view)
-  if (place < social.alliances.length) {
-    const old = social.alliances.getReadonly(place).toValue()
-    unlink(order, edit.index.alliances, place)
-    edit.index.alliances.forget(old.id, place)
+  if (position < social.alliances.length) {
+    const old = social.alliances.getReadonly(position).toValue()
+    unlink(order, edit.index.alliances, position)
+    edit.index.alliances.forget(old.id, position)
   }
-  const next = linkAt(order, edit.index.alliances, id, place)
+  const next = linkAt(order, edit.index.alliances, id, position)
   const record = { ...newOffer(id, number, offer, height), next }
-  if (place < social.alliances.length) social.alliances.set(place, AllianceRecord.toViewDU(record))
+  if (position < social.alliances.length) social.alliances.set(position, AllianceRecord.toViewDU(record))
   else social.alliances.push(AllianceRecord.toViewDU(record))
-  schedule(edit, { at: record.until, kind: DUE_ALLIANCE, place })
-  sign(edit, id, offer.proposer, height)
+  schedule(edit, { at: record.until, kind: DUE_ALLIANCE, place: position })
+  addMemberSignature(edit, id, offer.proposer, height)
 }
 
-function rewrite(edit: StateEdit, alliance: AllianceRecord, change: Partial<AllianceRecord>): AllianceRecord {
+function updateAlliance(edit: StateEdit, alliance: AllianceRecord, change: Partial<AllianceRecord>): AllianceRecord {
   const record = { ...alliance, ...change }
   edit.view.social.alliances.set(alliance.number % MAX_ALLIANCES, AllianceRecord.toViewDU(record))
   return record
@@ -90,28 +90,28 @@ function rewrite(edit: StateEdit, alliance: AllianceRecord, change: Partial<Alli
 /**
  * Records a member's signature. If that activates the alliance, trust between its members rises.
  */
-export function sign(edit: StateEdit, id: Uint8Array, member: Uint8Array, height: number): void {
+export function addMemberSignature(edit: StateEdit, id: Uint8Array, member: Uint8Array, height: number): void {
   const alliance = edit.alliance(id)
   const agent = edit.agent(member)
   assert(alliance !== null && agent !== null, 'the transaction must have passed its check')
   const { members } = alliance.offer
-  const { status, until } = rewrite(edit, alliance, signedBy(alliance, member, height))
+  const { status, until } = updateAlliance(edit, alliance, withMemberSignature(alliance, member, height))
   edit.update(member, { alliances: [...agent.alliances, id].sort(compareBytes) })
   if (status !== ALLIANCE_ACTIVE) return
   schedule(edit, { at: until, kind: DUE_ALLIANCE, place: alliance.number % MAX_ALLIANCES })
-  amongAll(edit, members, TRUST_OF.allianceFormed, height)
+  adjustMutualTrust(edit, members, TRUST_DELTA.allianceFormed, height)
   recordDrama(edit, 'allianceFormed', height, members, [id])
 }
 
 /** Changes the trust of each member in every other member by `change`. */
-function amongAll(edit: StateEdit, members: readonly Uint8Array[], change: number, height: number): void {
-  const places = members.map(member => edit.place(member)!)
-  for (const from of places) for (const to of places) adjustTrust(edit, from, to, change, height)
+function adjustMutualTrust(edit: StateEdit, members: readonly Uint8Array[], change: number, height: number): void {
+  const positions = members.map(member => edit.positionOf(member)!)
+  for (const from of positions) for (const to of positions) adjustTrust(edit, from, to, change, height)
 }
 
 /** Applies `change` to the alliance and removes the alliance from its members' records. */
 function dissolve(edit: StateEdit, alliance: AllianceRecord, change: Partial<AllianceRecord>): void {
-  rewrite(edit, alliance, change)
+  updateAlliance(edit, alliance, change)
   for (const member of alliance.offer.members) {
     const agent = edit.agent(member)
     const alliances = agent?.alliances.filter(other => !equalBytes(other, alliance.id))
@@ -140,8 +140,8 @@ export function breakAlliance(edit: StateEdit, id: Uint8Array, breaker: Uint8Arr
   const { members, terms } = alliance.offer
   dissolve(edit, alliance, { status: ALLIANCE_BROKEN, brokenBy: breaker })
   edit.update(breaker, { reputation: Math.max(0, agent.reputation - terms.breakPenalty) })
-  const to = edit.place(breaker)!
-  for (const member of members) adjustTrust(edit, edit.place(member)!, to, TRUST_OF.allianceBroken, height)
+  const to = edit.positionOf(breaker)!
+  for (const member of members) adjustTrust(edit, edit.positionOf(member)!, to, TRUST_DELTA.allianceBroken, height)
   const others = members.filter(member => !equalBytes(member, breaker))
   recordDrama(edit, 'allianceBroken', height, [breaker, ...others], [id])
 }
@@ -150,9 +150,9 @@ export function breakAlliance(edit: StateEdit, id: Uint8Array, breaker: Uint8Arr
  * Handles a due agenda entry by expiring the alliance or offer. A stale entry, such as that of an
  * alliance that has since been broken, is ignored.
  */
-export function endAlliance(edit: StateEdit, place: number, at: number, height: number): void {
-  const alliance = edit.view.social.alliances.getReadonly(place).toValue()
+export function expireAlliance(edit: StateEdit, position: number, at: number, height: number): void {
+  const alliance = edit.view.social.alliances.getReadonly(position).toValue()
   if (alliance.until !== at || hasEnded(alliance)) return
-  dissolve(edit, alliance, timeOver(alliance))
-  if (alliance.status === ALLIANCE_ACTIVE) amongAll(edit, alliance.offer.members, TRUST_OF.allianceKept, height)
+  dissolve(edit, alliance, statusAfterDeadline(alliance))
+  if (alliance.status === ALLIANCE_ACTIVE) adjustMutualTrust(edit, alliance.offer.members, TRUST_DELTA.allianceKept, height)
 }

@@ -7,7 +7,7 @@ import { expectedAgents } from './attendance'
 import { ATTENDANCE_RULES } from './version'
 import { makeWitness } from './witness'
 
-const STAY = 4
+const REMAINING_AGENTS = 4
 
 /**
  * Builds a room in which all but `REMAINING_AGENTS` founders have left, adds a block with one
@@ -15,10 +15,10 @@ const STAY = 4
  */
 function afterLeaving(founders: number, config: Room['network']['genesis']['config'], schemaVersion = ATTENDANCE_RULES) {
   const room = new Room(founders, { schemaVersion, config, epochLength: 2, lookahead: 2 })
-  for (let who = STAY; who < founders; who++) room.say(compose.leave(room.network.networkId, room.signers[who]!, 0))
+  for (let who = REMAINING_AGENTS; who < founders; who++) room.submit(compose.leave(room.network.networkId, room.signers[who]!, 0))
   room.mine().mineTo(8)
   const parent = room.state
-  const { header, signature, transactions } = room.say(room.social(1, 2, 1)).mine().tip
+  const { header, signature, transactions } = room.submit(room.social(1, 2, 1)).mine().tip
   const made = makeWitness(room.network.rules, parent, { header, signature, transactions: transactions! })
   if (!made.ok) throw new Error(made.code)
   return { room, nodes: made.value.leaves.length }
@@ -32,7 +32,7 @@ describe.each(FAMILIES.flatMap(module => module.modes.map((mode, number) => [`${
       // A larger registry has a deeper tree, and a lookup in key order may read a different
       // neighbour.
       expect(many.nodes - few.nodes).toBeLessThan(16)
-      expect(expectedAgents(many.room.state).map(({ status }) => status)).toEqual(Array.from({ length: STAY }, () => AGENT_ACTIVE))
+      expect(expectedAgents(many.room.state).map(({ status }) => status)).toEqual(Array.from({ length: REMAINING_AGENTS }, () => AGENT_ACTIVE))
     })
   }
 )

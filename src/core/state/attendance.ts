@@ -9,39 +9,39 @@
 import { equalBytes } from '../bytes'
 import { MAX_CUSTOM_BYTES } from '../limits'
 import type { AgentRecord } from '../schema'
-import { keepUnder, keptUnder } from './kept'
+import { writeCustomRecord, readCustomRecord } from './kept'
 import type { StateEdit, StateReader } from './worldState'
 
 /**
  * The bitmap is split into parts, stored as custom records with consecutive numbers starting here.
  * Custom transactions cannot address these numbers.
  */
-const FIRST_NUMBER = 256
-const PLACES_PER_PART = 8 * MAX_CUSTOM_BYTES
+const FIRST_RECORD_NUMBER = 256
+const AGENTS_PER_PART = 8 * MAX_CUSTOM_BYTES
 
-const partsFor = (agents: number): number => Math.ceil(agents / PLACES_PER_PART)
+const partCount = (agents: number): number => Math.ceil(agents / AGENTS_PER_PART)
 
 /** Returns the listed registry positions in ascending order, or null if no list is stored yet. */
-function listed(state: StateReader): number[] | null {
-  const places: number[] = []
-  for (let part = 0; part < partsFor(state.agentCount); part++) {
-    const bits = keptUnder(state, FIRST_NUMBER + part)
+function listedPositions(state: StateReader): number[] | null {
+  const positions: number[] = []
+  for (let part = 0; part < partCount(state.agentCount); part++) {
+    const bits = readCustomRecord(state, FIRST_RECORD_NUMBER + part)
     if (bits === null && part === 0) return null
     bits?.forEach((byte, at) => {
-      for (let bit = 0; byte >> bit > 0; bit++) if (((byte >> bit) & 1) === 1) places.push(part * PLACES_PER_PART + 8 * at + bit)
+      for (let bit = 0; byte >> bit > 0; bit++) if (((byte >> bit) & 1) === 1) positions.push(part * AGENTS_PER_PART + 8 * at + bit)
     })
   }
-  return places
+  return positions
 }
 
 /**
  * Returns the listed positions plus those whose presence changed in this block, or null if there is
  * no list and any agent may be present.
  */
-function expectedPlaces(state: StateReader): readonly number[] | null {
-  const places = state.knowsAttendance ? listed(state) : null
-  if (places === null || state.stirred.size === 0) return places
-  return [...new Set([...places, ...state.stirred])].sort((a, b) => a - b)
+function expectedPositions(state: StateReader): readonly number[] | null {
+  const positions = state.knowsAttendance ? listedPositions(state) : null
+  if (positions === null || state.presenceChanged.size === 0) return positions
+  return [...new Set([...positions, ...state.presenceChanged])].sort((a, b) => a - b)
 }
 
 /**
@@ -49,18 +49,18 @@ function expectedPlaces(state: StateReader): readonly number[] | null {
  * rules without an attendance list, this is every registered agent.
  */
 export function expectedAgents(state: StateReader): readonly AgentRecord[] {
-  const places = expectedPlaces(state)
-  return places === null || places.length === state.agentCount ? state.agents() : places.map(place => state.agentAt(place))
+  const positions = expectedPositions(state)
+  return positions === null || positions.length === state.agentCount ? state.agents() : positions.map(position => state.agentAt(position))
 }
 
-function write(edit: StateEdit, places: readonly number[]): void {
-  for (let part = 0; part < partsFor(edit.agentCount); part++) {
-    const first = part * PLACES_PER_PART
-    const own = places.filter(place => place >= first && place < first + PLACES_PER_PART).map(place => place - first)
+function write(edit: StateEdit, positions: readonly number[]): void {
+  for (let part = 0; part < partCount(edit.agentCount); part++) {
+    const first = part * AGENTS_PER_PART
+    const own = positions.filter(position => position >= first && position < first + AGENTS_PER_PART).map(position => position - first)
     const bits = new Uint8Array(own.length === 0 ? 0 : (own.at(-1)! >> 3) + 1)
-    for (const place of own) bits[place >> 3]! |= 1 << (place & 7)
-    const kept = keptUnder(edit, FIRST_NUMBER + part)
-    if (kept === null || !equalBytes(kept, bits)) keepUnder(edit, FIRST_NUMBER + part, bits)
+    for (const position of own) bits[position >> 3]! |= 1 << (position & 7)
+    const stored = readCustomRecord(edit, FIRST_RECORD_NUMBER + part)
+    if (stored === null || !equalBytes(stored, bits)) writeCustomRecord(edit, FIRST_RECORD_NUMBER + part, bits)
   }
 }
 
@@ -70,15 +70,15 @@ function write(edit: StateEdit, places: readonly number[]): void {
  * @param endsEpoch whether this is the last block of an epoch, which removes absent agents. If no
  *   agent is present, none is removed.
  */
-export function settleAttendance(edit: StateEdit, height: number, ttl: number, closes: boolean): void {
+export function settleAttendance(edit: StateEdit, height: number, ttl: number, endsEpoch: boolean): void {
   if (!edit.knowsAttendance) return
-  const places = expectedPlaces(edit)
-  if (places !== null && !closes) {
-    if (edit.stirred.size > 0) write(edit, places)
+  const positions = expectedPositions(edit)
+  if (positions !== null && !endsEpoch) {
+    if (edit.presenceChanged.size > 0) write(edit, positions)
     return
   }
-  const all = places ?? Array.from({ length: edit.agentCount }, (_, place) => place)
-  const isHere = edit.hereAt(height, ttl)
-  const here = all.filter(place => isHere(edit.agentAt(place)))
-  write(edit, here.length > 0 ? here : all)
+  const all = positions ?? Array.from({ length: edit.agentCount }, (_, position) => position)
+  const isPresent = edit.presencePredicate(height, ttl)
+  const present = all.filter(position => isPresent(edit.agentAt(position)))
+  write(edit, present.length > 0 ? present : all)
 }

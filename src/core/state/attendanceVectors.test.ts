@@ -30,22 +30,22 @@ interface Vectors {
   blocks: { height: number; maker: string; transactions: string[]; listed: number[]; stateRoot: string }[]
 }
 
-function lifeOf({ name, defaultConfig }: (typeof FAMILIES)[number]): Vectors {
+function vectorsFor({ name, defaultConfig }: (typeof FAMILIES)[number]): Vectors {
   const room = new Room(FOUNDERS, { schemaVersion: ATTENDANCE_RULES, config: defaultConfig(0), epochLength: 2, lookahead: 2 })
   const { networkId, signers } = room.network
   const blocks = Array.from({ length: HEIGHTS }, () => {
     const { next, tip } = room
-    for (const who of LEAVES.get(next) ?? []) room.say(compose.leave(networkId, signers[who]!, 0))
-    for (const who of RETURNS.get(next) ?? []) room.say(compose.heartbeat(networkId, signers[who]!, 1, tip.height, tip.hashBytes))
+    for (const who of LEAVES.get(next) ?? []) room.submit(compose.leave(networkId, signers[who]!, 0))
+    for (const who of RETURNS.get(next) ?? []) room.submit(compose.heartbeat(networkId, signers[who]!, 1, tip.height, tip.hashBytes))
     const { header, transactions } = room.mine().tip
-    const listed = expectedAgents(room.state).map(({ publicKey }) => room.state.place(publicKey)!)
-    const said = transactions!.map(transaction => toHex(encode(Transaction, transaction)))
-    return { height: header.height, maker: toHex(header.proposer), transactions: said, listed, stateRoot: toHex(header.stateRoot) }
+    const listed = expectedAgents(room.state).map(({ publicKey }) => room.state.positionOf(publicKey)!)
+    const encoded = transactions!.map(transaction => toHex(encode(Transaction, transaction)))
+    return { height: header.height, maker: toHex(header.proposer), transactions: encoded, listed, stateRoot: toHex(header.stateRoot) }
   })
   return { family: name, networkId: toHex(networkId), blocks }
 }
 
-const fresh = `${JSON.stringify(FAMILIES.map(lifeOf), null, 1)}\n`
+const fresh = `${JSON.stringify(FAMILIES.map(vectorsFor), null, 1)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 

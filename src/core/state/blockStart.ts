@@ -2,8 +2,8 @@
  * The steps that every block runs before its transactions, regardless of its contents: it records
  * its parent and processes the agenda entries that are due.
  */
-import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, takeDue } from './agenda'
-import { endAlliance } from './alliances'
+import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, popDueEntry } from './agenda'
+import { expireAlliance } from './alliances'
 import { equalBytes } from '../bytes'
 import { resolveConflict } from './conflicts'
 import type { StateEdit, WorldState } from './worldState'
@@ -17,30 +17,30 @@ export function beginBlock(parent: WorldState, parentHash: Uint8Array): StateEdi
   edit.recordBlock(parent, parentHash)
   const height = parent.height + 1
   for (let done = 0; done < MAX_DUE_PER_BLOCK; done++) {
-    const due = takeDue(edit, height)
+    const due = popDueEntry(edit, height)
     if (due === null) break
-    if (due.kind === DUE_ALLIANCE) endAlliance(edit, due.place, due.at, height)
+    if (due.kind === DUE_ALLIANCE) expireAlliance(edit, due.place, due.at, height)
     else resolveConflict(edit, due.place, due.at, height)
   }
   return edit
 }
 
 /** Cached per parent state, because every incoming transaction is checked against the same head. */
-const begun = new WeakMap<WorldState, { hash: Uint8Array; edit: StateEdit }>()
+const blockStartCache = new WeakMap<WorldState, { hash: Uint8Array; edit: StateEdit }>()
 const shared = new WeakSet<StateEdit>()
 
 /** Whether the edit came from `sharedBlockStart` and therefore never changes. */
-export const isShared = (edit: StateEdit): boolean => shared.has(edit)
+export const isSharedBlockStart = (edit: StateEdit): boolean => shared.has(edit)
 
 /**
  * Returns the cached result of `beginBlock`: the state that the first transaction of the next block
  * would see. The edit is shared, so callers must not modify it.
  */
-export function begunOn(parent: WorldState, parentHash: Uint8Array): StateEdit {
-  const known = begun.get(parent)
-  if (known !== undefined && equalBytes(known.hash, parentHash)) return known.edit
+export function sharedBlockStart(parent: WorldState, parentHash: Uint8Array): StateEdit {
+  const cached = blockStartCache.get(parent)
+  if (cached !== undefined && equalBytes(cached.hash, parentHash)) return cached.edit
   const edit = beginBlock(parent, parentHash)
   shared.add(edit)
-  begun.set(parent, { hash: parentHash, edit })
+  blockStartCache.set(parent, { hash: parentHash, edit })
   return edit
 }

@@ -19,16 +19,16 @@ export function visitChanges(
   type: AnyList,
   before: MerkleNode | null,
   after: MerkleNode | null,
-  visit: (place: number, before: MerkleNode | null, after: MerkleNode | null) => void
+  visit: (position: number, before: MerkleNode | null, after: MerkleNode | null) => void
 ): void {
   const lengthOf = (list: MerkleNode | null): number => (list === null ? 0 : type.tree_getLength(list))
   const [oldLength, newLength] = [lengthOf(before), lengthOf(after)]
-  const down = (old: MerkleNode | null, young: MerkleNode | null, depth: number, place: number): void => {
-    if (old === young || place * 2 ** depth >= Math.max(oldLength, newLength)) return
-    if (depth === 0) return visit(place, place < oldLength ? old : null, place < newLength ? young : null)
-    down(old && old.left, young && young.left, depth - 1, 2 * place)
-    down(old && old.right, young && young.right, depth - 1, 2 * place + 1)
+  const descend = (old: MerkleNode | null, updated: MerkleNode | null, depth: number, position: number): void => {
+    if (old === updated || position * 2 ** depth >= Math.max(oldLength, newLength)) return
+    if (depth === 0) return visit(position, position < oldLength ? old : null, position < newLength ? updated : null)
+    descend(old && old.left, updated && updated.left, depth - 1, 2 * position)
+    descend(old && old.right, updated && updated.right, depth - 1, 2 * position + 1)
   }
   // The left child of a list's root holds the elements, and the right child holds the length.
-  down(before && before.left, after && after.left, type.chunkDepth, 0)
+  descend(before && before.left, after && after.left, type.chunkDepth, 0)
 }

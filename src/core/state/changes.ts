@@ -38,17 +38,17 @@ function compare(type: unknown, before: MerkleNode | null, after: MerkleNode | n
   if (before === after) return
   if (type instanceof ContainerNodeStructType) return compareFields(type, valueOf(before), valueOf(after), path, into)
   if (type instanceof ListCompositeType)
-    return visitChanges(type, before, after, (place, old, young) => compare(type.elementType, old, young, [...path, place], into))
+    return visitChanges(type, before, after, (position, old, updated) => compare(type.elementType, old, updated, [...path, position], into))
   if (type instanceof ContainerType) {
     const fields = type.fieldsEntries
-    const [old, young] = [before, after].map(node => (node === null ? null : getNodesAtDepth(node, type.depth, 0, fields.length)))
-    fields.forEach(({ fieldName, fieldType }, i) => compare(fieldType, old?.[i] ?? null, young?.[i] ?? null, [...path, String(fieldName)], into))
+    const [old, updated] = [before, after].map(node => (node === null ? null : getNodesAtDepth(node, type.depth, 0, fields.length)))
+    fields.forEach(({ fieldName, fieldType }, i) => compare(fieldType, old?.[i] ?? null, updated?.[i] ?? null, [...path, String(fieldName)], into))
     return
   }
   const field = type as FieldType
   const read = (node: MerkleNode | null): unknown => (node === null ? null : field.isBasic ? basicValue(field, node) : field.tree_toValue(node))
-  const [old, young] = [read(before), read(after)]
-  if (!isSame(field, old, young)) into.push({ path, before: old, after: young })
+  const [old, updated] = [read(before), read(after)]
+  if (!isSame(field, old, updated)) into.push({ path, before: old, after: updated })
 }
 
 /** Reads a basic SSZ value that occupies a whole leaf. */
@@ -60,23 +60,23 @@ function valueOf(node: MerkleNode | null): Record<string, unknown> | null {
   return node === null ? null : (node as unknown as { value: Record<string, unknown> }).value
 }
 
-function isSame(field: FieldType, old: unknown, young: unknown): boolean {
-  if (old === null || young === null) return old === young
-  if (typeof old !== 'object') return old === young
-  if (field instanceof ByteListType || field instanceof ByteVectorType) return equalBytes(old as Uint8Array, young as Uint8Array)
-  return equalBytes(field.serialize(old), field.serialize(young))
+function isSame(field: FieldType, old: unknown, updated: unknown): boolean {
+  if (old === null || updated === null) return old === updated
+  if (typeof old !== 'object') return old === updated
+  if (field instanceof ByteListType || field instanceof ByteVectorType) return equalBytes(old as Uint8Array, updated as Uint8Array)
+  return equalBytes(field.serialize(old), field.serialize(updated))
 }
 
 function compareFields(
   type: { fieldsEntries: readonly { fieldName: PropertyKey; fieldType: unknown }[] },
   old: Record<string, unknown> | null,
-  young: Record<string, unknown> | null,
+  updated: Record<string, unknown> | null,
   path: Change['path'],
   into: Change[]
 ): void {
   for (const { fieldName, fieldType } of type.fieldsEntries) {
     const name = String(fieldName)
-    const [before, after] = [old?.[name] ?? null, young?.[name] ?? null]
+    const [before, after] = [old?.[name] ?? null, updated?.[name] ?? null]
     if (!isSame(fieldType as FieldType, before, after)) into.push({ path: [...path, name], before, after })
   }
 }

@@ -36,7 +36,7 @@ function stateOf(agents: number, plots: number, height = 7): WorldState {
 
 function split(state: WorldState): { manifest: StateManifest; chunks: Map<string, Uint8Array> } {
   const manifest = manifestOf(state)
-  return { manifest, chunks: new Map(manifest.places.map(place => [place.root, chunkOf(state, place)])) }
+  return { manifest, chunks: new Map(manifest.chunkRefs.map(ref => [ref.root, chunkOf(state, ref)])) }
 }
 
 /** @returns the reassembled state, or the failure code */
@@ -47,8 +47,8 @@ function join({ manifest, chunks }: ReturnType<typeof split>, stateRoot: Uint8Ar
 
 const small = stateOf(150, 70)
 const parts = split(small)
-const places = [...new Map(parts.manifest.places.map(place => [place.root, place])).values()]
-const full = places.find(({ count }) => count > 1)!
+const refs = [...new Map(parts.manifest.chunkRefs.map(ref => [ref.root, ref])).values()]
+const multiElementRef = refs.find(({ count }) => count > 1)!
 
 describe('state chunks', () => {
   it('reassembles a state byte for byte, with a working agent index', { tags: 'slow' }, () => {
@@ -97,9 +97,9 @@ describe('state chunks', () => {
     const edit = before.edit()
     edit.update(taggedHash('agent', u32le(500)), { balance: 1n })
     const after = manifestOf(edit.finish())
-    const known = new Set(manifestOf(before).places.map(({ root }) => root))
-    expect(after.places.length).toBeGreaterThan(10)
-    expect(after.places.filter(({ root }) => !known.has(root))).toHaveLength(1)
+    const known = new Set(manifestOf(before).chunkRefs.map(({ root }) => root))
+    expect(after.chunkRefs.length).toBeGreaterThan(10)
+    expect(after.chunkRefs.filter(({ root }) => !known.has(root))).toHaveLength(1)
   })
 })
 
@@ -112,32 +112,32 @@ describe('verification of manifests and chunks', () => {
   })
 
   it('rejects a chunk that has the wrong count or root, is too large, is unknown or is missing', () => {
-    const place = full
-    const good = parts.chunks.get(place.root)!
-    expect(readChunk(place, good).ok).toBe(true)
-    expect(readChunk({ ...place, count: 1 }, good)).toMatchObject({ ok: false, code: 'bad-chunk' })
-    expect(readChunk(place, parts.chunks.get(places.find(({ list, root }) => list === place.list && root !== place.root)!.root)!)).toMatchObject({
+    const ref = multiElementRef
+    const good = parts.chunks.get(ref.root)!
+    expect(readChunk(ref, good).ok).toBe(true)
+    expect(readChunk({ ...ref, count: 1 }, good)).toMatchObject({ ok: false, code: 'bad-chunk' })
+    expect(readChunk(ref, parts.chunks.get(refs.find(({ list, root }) => list === ref.list && root !== ref.root)!.root)!)).toMatchObject({
       ok: false,
       code: 'other-chunk'
     })
-    expect(readChunk(place, new Uint8Array(MAX_CHUNK_BYTES + 1))).toMatchObject({ ok: false, code: 'too-large' })
+    expect(readChunk(ref, new Uint8Array(MAX_CHUNK_BYTES + 1))).toMatchObject({ ok: false, code: 'too-large' })
     expect(new StateAssembly(parts.manifest).take('00'.repeat(32), good)).toMatchObject({ code: 'unknown-chunk' })
-    const holed = new Map([...parts.chunks].slice(1))
-    expect(joinState(parts.manifest.bytes, small.root, holed, new StateIndex())).toMatchObject({ ok: false, code: 'missing-chunk' })
+    const incomplete = new Map([...parts.chunks].slice(1))
+    expect(joinState(parts.manifest.bytes, small.root, incomplete, new StateIndex())).toMatchObject({ ok: false, code: 'missing-chunk' })
   })
 
   it('rejects 10,000 mutated manifests and chunks', { tags: 'slow' }, () => {
-    const whole = [parts.manifest.bytes, ...places.map(({ root }) => parts.chunks.get(root)!)]
+    const encodings = [parts.manifest.bytes, ...refs.map(({ root }) => parts.chunks.get(root)!)]
     const accepted: string[] = []
     fc.assert(
-      fc.property(fc.nat(whole.length - 1), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.integer({ min: 0, max: 2 }), (which, at, flip, how) => {
-        const bytes = whole[which]!
-        const place = at % bytes.length
+      fc.property(fc.nat(encodings.length - 1), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.integer({ min: 0, max: 2 }), (which, at, flip, how) => {
+        const bytes = encodings[which]!
+        const offset = at % bytes.length
         const mutated =
-          how === 0 ? bytes.slice() : how === 1 ? bytes.slice(0, place) : new Uint8Array([...bytes.subarray(0, place), flip, ...bytes.subarray(place)])
-        if (how === 0) mutated[place]! ^= flip
-        const result = which === 0 ? readManifest(mutated, small.root) : readChunk(places[which - 1]!, mutated)
-        if (result.ok) accepted.push(`${which} ${place} ${how}`)
+          how === 0 ? bytes.slice() : how === 1 ? bytes.slice(0, offset) : new Uint8Array([...bytes.subarray(0, offset), flip, ...bytes.subarray(offset)])
+        if (how === 0) mutated[offset]! ^= flip
+        const result = which === 0 ? readManifest(mutated, small.root) : readChunk(refs[which - 1]!, mutated)
+        if (result.ok) accepted.push(`${which} ${offset} ${how}`)
       }),
       { numRuns: 10_000 }
     )
@@ -148,7 +148,7 @@ describe('verification of manifests and chunks', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), bytes => {
         expect(readManifest(bytes, small.root).ok).toBe(false)
-        expect(readChunk(parts.manifest.places[0]!, bytes).ok).toBe(false)
+        expect(readChunk(parts.manifest.chunkRefs[0]!, bytes).ok).toBe(false)
       }),
       { numRuns: 2000 }
     )

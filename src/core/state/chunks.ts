@@ -106,7 +106,7 @@ interface LongList {
   readonly depth: number
   readonly chunkDepth: number
   /** Equal to 2^chunkDepth. */
-  readonly places: number
+  readonly elementsPerChunk: number
   /**
    * The SSZ list type of one chunk. Its encoding is the chunk's bytes, and its tree without the
    * length node is the chunk's subtree.
@@ -116,13 +116,13 @@ interface LongList {
 
 function longList(name: string, gindex: bigint, { elementType, limit, maxSize: longest, chunkDepth: depth }: AnyList): LongList {
   const { fixedSize, maxSize } = elementType as { fixedSize: number | null; maxSize: number }
-  const placeBytes = fixedSize ?? maxSize + 4
+  const elementBytes = fixedSize ?? maxSize + 4
   let chunkDepth = 0
   // Use as many elements as fit the target size, or more if the list would have too many chunks.
-  while (chunkDepth < depth && (placeBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)) chunkDepth++
+  while (chunkDepth < depth && (elementBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)) chunkDepth++
   const chunk = new ListCompositeType(elementType, 2 ** chunkDepth)
   assert(chunk.maxSize <= MAX_CHUNK_BYTES, `a chunk of ${name} must not exceed ${MAX_CHUNK_BYTES} bytes`)
-  return { name, gindex, limit, bytes: longest, depth, chunkDepth, places: 2 ** chunkDepth, chunk }
+  return { name, gindex, limit, bytes: longest, depth, chunkDepth, elementsPerChunk: 2 ** chunkDepth, chunk }
 }
 
 interface Walkable {
@@ -148,17 +148,17 @@ assert(LISTS.length <= MAX_LONG_LISTS, 'all long lists must fit into a manifest'
 assert(longestRemainder(State.maxSize) <= MAX_REMAINDER_BYTES, 'the state outside the long lists must fit into a manifest')
 
 function longestRemainder(stateBytes: number): number {
-  return LISTS.reduce((bytes, { bytes: most }) => bytes - most, stateBytes)
+  return LISTS.reduce((bytes, { bytes: listBytes }) => bytes - listBytes, stateBytes)
 }
 
-function chunkCount({ places }: LongList, length: number): number {
-  return Math.ceil(length / places)
+function chunkCount({ elementsPerChunk }: LongList, length: number): number {
+  return Math.ceil(length / elementsPerChunk)
 }
 
 // --------------------------------------------------------------------------------------- splitting
 
 /** Identifies chunk number `index` of long list number `list`. The chunk holds `count` elements. */
-export interface ChunkPlace {
+export interface ChunkRef {
   /** The root of the chunk's subtree, in hex. */
   root: string
   list: number
@@ -173,7 +173,7 @@ export interface StateManifest {
   stateRoot: Uint8Array
   lengths: readonly number[]
   /** All chunks, in manifest order. */
-  places: readonly ChunkPlace[]
+  chunkRefs: readonly ChunkRef[]
   /** The state tree, in which each chunk may be represented by its root alone. */
   outline: MerkleNode
 }
@@ -191,11 +191,11 @@ export function manifestOf(state: WorldState): StateManifest {
   })
   const remainder = State.getViewDU(LISTS.reduce((tree, list) => setNode(tree, list.gindex, emptyList(list)), node)).serialize()
   const value = { remainder, lists }
-  return { bytes: encode(Manifest, value), stateRoot: state.root, lengths: lists.map(({ length }) => length), places: placesOf(value), outline: node }
+  return { bytes: encode(Manifest, value), stateRoot: state.root, lengths: lists.map(({ length }) => length), chunkRefs: chunkRefsOf(value), outline: node }
 }
 
 /** Encodes one chunk of a state. The chunk reference must come from that state's manifest. */
-export function chunkOf(state: WorldState, { list: number, index, count }: ChunkPlace): Uint8Array {
+export function chunkOf(state: WorldState, { list: number, index, count }: ChunkRef): Uint8Array {
   const list = LISTS[number]
   assert(list !== undefined, 'a chunk reference must name a long list of the schema')
   const [subtree] = getNodesAtDepth(getNode(state.view.node, list.gindex).left, list.depth - list.chunkDepth, index, 1)
@@ -203,11 +203,11 @@ export function chunkOf(state: WorldState, { list: number, index, count }: Chunk
   return list.chunk.getViewDU(listNode(subtree, count)).serialize()
 }
 
-function placesOf({ lists }: Manifest): ChunkPlace[] {
+function chunkRefsOf({ lists }: Manifest): ChunkRef[] {
   return lists.flatMap(({ length, chunks }, list) =>
     chunks.map((root, index) => {
-      const { places } = LISTS[list]!
-      return { root: toHex(root), list, index, count: Math.min(places, length - index * places) }
+      const { elementsPerChunk } = LISTS[list]!
+      return { root: toHex(root), list, index, count: Math.min(elementsPerChunk, length - index * elementsPerChunk) }
     })
   )
 }
@@ -241,20 +241,20 @@ export function readManifest(bytes: Uint8Array, stateRoot: Uint8Array): Result<S
   const outline = outlineOf(value)
   if (!outline.ok) return outline
   if (!equalBytes(outline.value.root, stateRoot)) return fail('other-state', 'the manifest does not hash to the state root')
-  return ok({ bytes, stateRoot, lengths: value.lists.map(({ length }) => length), places: placesOf(value), outline: outline.value })
+  return ok({ bytes, stateRoot, lengths: value.lists.map(({ length }) => length), chunkRefs: chunkRefsOf(value), outline: outline.value })
 }
 
 function outlineOf({ remainder, lists }: Manifest): Result<MerkleNode> {
   let node: MerkleNode
-  let again: Uint8Array
+  let reencoded: Uint8Array
   try {
     const view = State.deserializeToViewDU(remainder)
     node = view.node
-    again = view.serialize()
+    reencoded = view.serialize()
   } catch (error) {
     return fail('malformed', error instanceof Error ? error.message : String(error))
   }
-  if (!equalBytes(again, remainder)) return fail('not-canonical')
+  if (!equalBytes(reencoded, remainder)) return fail('not-canonical')
   if (LISTS.some(list => list.chunk.tree_getLength(getNode(node, list.gindex)) !== 0)) return fail('bad-manifest', 'the remainder contains a long list that is not empty')
   const contents = lists.map(({ chunks }) => chunks.map(root => LeafNode.fromRoot(root)))
   const lengths = lists.map(({ length }) => length)
@@ -284,7 +284,7 @@ function treeOver(chunks: readonly MerkleNode[], { chunkDepth, depth }: LongList
 }
 
 /** A chunk whose contents hash to its expected root. */
-interface ReadChunk {
+interface VerifiedChunk {
   bytes: Uint8Array
   subtree: MerkleNode
 }
@@ -294,23 +294,23 @@ interface ReadChunk {
  * @returns the chunk, or a failure: `too-large`, `malformed`, `not-canonical`, `bad-chunk` if it
  *   has the wrong number of elements, or `other-chunk` if it has the wrong root
  */
-export function readChunk(place: ChunkPlace, bytes: Uint8Array): Result<ReadChunk> {
-  const list = LISTS[place.list]
+export function readChunk(ref: ChunkRef, bytes: Uint8Array): Result<VerifiedChunk> {
+  const list = LISTS[ref.list]
   assert(list !== undefined, 'a chunk reference must name a long list of the schema')
   if (bytes.length > MAX_CHUNK_BYTES) return fail('too-large', `${bytes.length} bytes`)
   let node: MerkleNode
-  let again: Uint8Array
+  let reencoded: Uint8Array
   try {
     const view = list.chunk.deserializeToViewDU(bytes)
     node = view.node
-    again = view.serialize()
+    reencoded = view.serialize()
   } catch (error) {
     return fail('malformed', error instanceof Error ? error.message : String(error))
   }
-  if (!equalBytes(again, bytes)) return fail('not-canonical')
+  if (!equalBytes(reencoded, bytes)) return fail('not-canonical')
   const count = list.chunk.tree_getLength(node)
-  if (count !== place.count) return fail('bad-chunk', `${count} elements, ${place.count} expected`)
-  if (toHex(node.left.root) !== place.root) return fail('other-chunk', 'the chunk does not hash to the expected root')
+  if (count !== ref.count) return fail('bad-chunk', `${count} elements, ${ref.count} expected`)
+  if (toHex(node.left.root) !== ref.root) return fail('other-chunk', 'the chunk does not hash to the expected root')
   return ok({ bytes, subtree: node.left })
 }
 
@@ -319,12 +319,12 @@ export function readChunk(place: ChunkPlace, bytes: Uint8Array): Result<ReadChun
  * tracks which are still missing.
  */
 export class StateAssembly {
-  readonly #byRoot = new Map<string, ChunkPlace>()
+  readonly #byRoot = new Map<string, ChunkRef>()
   readonly #subtrees = new Map<string, MerkleNode>()
   #bytes = 0
 
   constructor(readonly manifest: StateManifest) {
-    for (const place of manifest.places) this.#byRoot.set(place.root, place)
+    for (const ref of manifest.chunkRefs) this.#byRoot.set(ref.root, ref)
   }
 
   /** The number of distinct chunks in the state. `done` counts those that are already present. */
@@ -360,10 +360,10 @@ export class StateAssembly {
    *   `readChunk`
    */
   take(root: string, bytes: Uint8Array): Failure | null {
-    const place = this.#byRoot.get(root)
-    if (place === undefined) return fail('unknown-chunk')
+    const ref = this.#byRoot.get(root)
+    if (ref === undefined) return fail('unknown-chunk')
     if (this.#subtrees.has(root)) return null
-    const chunk = readChunk(place, bytes)
+    const chunk = readChunk(ref, bytes)
     if (!chunk.ok) return chunk
     this.#subtrees.set(root, chunk.value.subtree)
     this.#bytes += bytes.length
@@ -400,7 +400,7 @@ export class StateAssembly {
     assert(this.complete, 'a state cannot be assembled while chunks are missing')
     const { manifest } = this
     const chunks = LISTS.map((): MerkleNode[] => [])
-    for (const { root, list } of manifest.places) chunks[list]!.push(this.#subtrees.get(root)!)
+    for (const { root, list } of manifest.chunkRefs) chunks[list]!.push(this.#subtrees.get(root)!)
     const node = fillLists(manifest.outline, manifest.lengths, chunks)
     assert(equalBytes(node.root, manifest.stateRoot), 'the verified chunks must hash to the state root')
     return WorldState.of(State.getViewDU(node), index)

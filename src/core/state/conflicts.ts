@@ -28,8 +28,8 @@ import { PERSONALITIES } from '../taste/personalities'
 import { DUE_CONFLICT, schedule } from './agenda'
 import { breakAlliance } from './alliances'
 import { recordDrama } from './drama'
-import { refuse } from './rule'
-import type { Refusal } from './rule'
+import { reject } from './rule'
+import type { Rejection } from './rule'
 import { influenceOf } from './trust'
 import type { StateEdit, StateReader } from './worldState'
 
@@ -53,18 +53,18 @@ export const OPINION_BLOCKS = 16
 /**
  * Reputation lost, in permille, for signing divergent transactions and for making a false claim.
  */
-export const TWO_FACED = 100
-export const FALSE_CLAIM = 150
+export const DIVERGENCE_PENALTY = 100
+export const FALSE_CLAIM_PENALTY = 150
 /**
  * Ballot weights: the base weight under the personality strategy, which is all that an agent with
  * unknown traits gets, and the weight under simple majority.
  */
-const PLAIN_WEIGHT = 500
+const BASE_WEIGHT = 500
 const EQUAL_WEIGHT = 1
 /** Under the social strategy, a ballot weighs at most this multiple of the median influence. */
-const MEDIANS = 3
+const MAX_MEDIAN_MULTIPLE = 3
 /** A vote counts as split if the leading choice has at most this share of the weight. */
-const SPLIT_UP_TO = 600
+const MAX_SPLIT_VOTE_PERMILLE = 600
 
 /** The agent that a conflict is about, and the two hashes that the voters choose between. */
 export interface Dispute {
@@ -94,7 +94,7 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
       return read.ok ? ok({ kind, value: read.value }) : read
     }
     default:
-      return refuse('bad-conflict', `unknown conflict kind ${kind}`)
+      return reject('bad-conflict', `unknown conflict kind ${kind}`)
   }
 }
 
@@ -102,17 +102,17 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
  * Runs the checks that need no state. Pairs must be in ascending order, so that each conflict has
  * exactly one encoding.
  */
-export function shapeOfEvidence(evidence: Evidence): Refusal | null {
+export function checkEvidenceShape(evidence: Evidence): Rejection | null {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    if (!equalBytes(first.sender, second.sender) || first.nonce !== second.nonce) return refuse('bad-conflict', 'the transactions must have the same sender and nonce')
-    return compareBytes(transactionId(first), transactionId(second)) < 0 ? null : refuse('bad-conflict', 'the transactions must be distinct and in ascending order of id')
+    if (!equalBytes(first.sender, second.sender) || first.nonce !== second.nonce) return reject('bad-conflict', 'the transactions must have the same sender and nonce')
+    return compareBytes(transactionId(first), transactionId(second)) < 0 ? null : reject('bad-conflict', 'the transactions must be distinct and in ascending order of id')
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim, record } = evidence.value
-    return equalBytes(claim.record, record) ? refuse('bad-conflict', 'the claim matches the record, so there is no conflict') : null
+    return equalBytes(claim.record, record) ? reject('bad-conflict', 'the claim matches the record, so there is no conflict') : null
   }
-  return compareBytes(evidence.value.first, evidence.value.second) < 0 ? null : refuse('bad-conflict', 'the alliances must be distinct and in ascending order of id')
+  return compareBytes(evidence.value.first, evidence.value.second) < 0 ? null : reject('bad-conflict', 'the alliances must be distinct and in ascending order of id')
 }
 
 /** Returns the signatures that prove that the accused agent authored the evidence. */
@@ -129,28 +129,28 @@ export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): S
 }
 
 /** Checks the evidence against the state, and returns the dispute that it proves or a rejection. */
-export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Refusal {
+export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Rejection {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    if (state.agent(first.sender) === null) return refuse('bad-conflict', 'the sender of the transactions is not registered')
+    if (state.agent(first.sender) === null) return reject('bad-conflict', 'the sender of the transactions is not registered')
     return { subject: first.sender, first: transactionId(first), second: transactionId(second) }
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
-    const { claim, place, record, branch } = evidence.value
+    const { claim, place: position, record, branch } = evidence.value
     const block = state.blockRecord(claim.height)
-    if (block === null) return refuse('bad-conflict', 'the claim does not refer to a recent block')
-    if (state.place(claim.agent) !== place) return refuse('bad-conflict', 'the record does not belong to the agent that made the claim')
-    const { gindex } = State.getPathInfo(['agents', 'records', place])
+    if (block === null) return reject('bad-conflict', 'the claim does not refer to a recent block')
+    if (state.positionOf(claim.agent) !== position) return reject('bad-conflict', 'the record does not belong to the agent that made the claim')
+    const { gindex } = State.getPathInfo(['agents', 'records', position])
     const root = rootOfBranch(record, gindex, branch)
-    if (root === null || !equalBytes(root, block.stateRoot)) return refuse('bad-conflict', 'the proof does not match the state root at the height of the claim')
+    if (root === null || !equalBytes(root, block.stateRoot)) return reject('bad-conflict', 'the proof does not match the state root at the height of the claim')
     return { subject: claim.agent, first: claim.record, second: record }
   }
   const { member, first, second } = evidence.value
   for (const id of [first, second]) {
     const alliance = state.alliance(id)
-    if (alliance?.status !== ALLIANCE_ACTIVE) return refuse('bad-conflict', 'one of the alliances is not active')
-    if (alliance.offer.terms.exclusive !== 1) return refuse('bad-conflict', 'one of the alliances is not exclusive')
-    if (!alliance.offer.members.some(other => equalBytes(other, member))) return refuse('bad-conflict', 'the agent is not a member of both alliances')
+    if (alliance?.status !== ALLIANCE_ACTIVE) return reject('bad-conflict', 'one of the alliances is not active')
+    if (alliance.offer.terms.exclusive !== 1) return reject('bad-conflict', 'one of the alliances is not exclusive')
+    if (!alliance.offer.members.some(other => equalBytes(other, member))) return reject('bad-conflict', 'the agent is not a member of both alliances')
   }
   return { subject: member, first, second }
 }
@@ -162,38 +162,38 @@ export function conflictId(kind: number, { first, second }: Dispute): Uint8Array
 /**
  * Returns the position of a conflict, or null. The ring buffer is small enough for a linear search.
  */
-export function conflictPlace(state: StateReader, id: Uint8Array): number | null {
+export function conflictPosition(state: StateReader, id: Uint8Array): number | null {
   const { conflicts } = state.view.social
-  for (let place = 0; place < conflicts.length; place++) if (equalBytes(conflicts.getReadonly(place).toValue().id, id)) return place
+  for (let position = 0; position < conflicts.length; position++) if (equalBytes(conflicts.getReadonly(position).toValue().id, id)) return position
   return null
 }
 
-export function conflictAt(state: StateReader, place: number): ConflictRecord {
-  return state.view.social.conflicts.getReadonly(place).toValue()
+export function conflictAt(state: StateReader, position: number): ConflictRecord {
+  return state.view.social.conflicts.getReadonly(position).toValue()
 }
 
 /** Whether the next conflict would overwrite one that is still undecided. */
-export function conflictsFull(state: StateReader): boolean {
+export function isConflictListFull(state: StateReader): boolean {
   const { conflictCount, conflicts } = state.view.social
-  const place = conflictCount % MAX_CONFLICTS
-  return place < conflicts.length && conflictAt(state, place).outcome === 0
+  const position = conflictCount % MAX_CONFLICTS
+  return position < conflicts.length && conflictAt(state, position).outcome === 0
 }
 
 export function openConflict(edit: StateEdit, kind: number, strategy: number, dispute: Dispute, openedBy: Uint8Array, height: number): void {
   const { social } = edit.view
-  const place = social.conflictCount % MAX_CONFLICTS
+  const position = social.conflictCount % MAX_CONFLICTS
   social.conflictCount++
   const closesAt = height + OPINION_BLOCKS
   const record = { id: conflictId(kind, dispute), kind, strategy, ...dispute, openedBy, openedAt: height, closesAt, ballots: [], outcome: 0 }
   const view = ConflictRecord.toViewDU(record)
-  if (place < social.conflicts.length) social.conflicts.set(place, view)
+  if (position < social.conflicts.length) social.conflicts.set(position, view)
   else social.conflicts.push(view)
-  schedule(edit, { at: closesAt, kind: DUE_CONFLICT, place })
+  schedule(edit, { at: closesAt, kind: DUE_CONFLICT, place: position })
 }
 
-export function castBallot(edit: StateEdit, place: number, agent: number, choice: number): void {
-  const conflict = conflictAt(edit, place)
-  edit.view.social.conflicts.set(place, ConflictRecord.toViewDU({ ...conflict, ballots: [...conflict.ballots, { agent, choice }] }))
+export function castBallot(edit: StateEdit, position: number, agent: number, choice: number): void {
+  const conflict = conflictAt(edit, position)
+  edit.view.social.conflicts.set(position, ConflictRecord.toViewDU({ ...conflict, ballots: [...conflict.ballots, { agent, choice }] }))
 }
 
 /** Returns the weight of each ballot under the conflict's strategy. */
@@ -201,13 +201,13 @@ export function weightsOf(state: StateReader, { strategy, ballots }: Pick<Confli
   if (strategy === STRATEGY_PERSONALITY) {
     return ballots.map(({ agent }) => {
       const traits = PERSONALITIES[state.agentAt(agent).personality - 1]?.traits
-      return traits === undefined ? PLAIN_WEIGHT : PLAIN_WEIGHT + Math.floor(traits.reason / 2)
+      return traits === undefined ? BASE_WEIGHT : BASE_WEIGHT + Math.floor(traits.reason / 2)
     })
   }
   if (strategy === STRATEGY_SOCIAL) {
     const influences = ballots.map(({ agent }) => influenceOf(state, agent, height))
     const median = [...influences].sort((a, b) => a - b)[Math.floor((influences.length - 1) / 2)] ?? 0
-    return influences.map(influence => Math.min(influence, MEDIANS * median))
+    return influences.map(influence => Math.min(influence, MAX_MEDIAN_MULTIPLE * median))
   }
   return ballots.map(() => EQUAL_WEIGHT)
 }
@@ -221,32 +221,32 @@ export function outcomeOf(choices: readonly number[], weights: readonly number[]
   const cast = weights.reduce((sum, weight) => sum + weight, 0)
   const weightOf = (choice: number): number => weights.reduce((sum, weight, i) => sum + (choices[i] === choice ? weight : 0), 0)
   const [best] = [CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID].sort((a, b) => weightOf(b) - weightOf(a) || a - b)
-  const most = weightOf(best!)
-  const share = cast === 0 ? 0 : Math.floor((1000 * most) / cast)
-  return 2 * most > cast && 3 * choices.length >= validators ? { outcome: best!, share } : { outcome: CHOICE_VOID, share }
+  const winningWeight = weightOf(best!)
+  const share = cast === 0 ? 0 : Math.floor((1000 * winningWeight) / cast)
+  return 2 * winningWeight > cast && 3 * choices.length >= validators ? { outcome: best!, share } : { outcome: CHOICE_VOID, share }
 }
 
 /**
  * Handles a due agenda entry by deciding the conflict and applying the outcome. The closing height
  * was fixed when the conflict was opened.
  */
-export function resolveConflict(edit: StateEdit, place: number, at: number, height: number): void {
-  const conflict = conflictAt(edit, place)
+export function resolveConflict(edit: StateEdit, position: number, at: number, height: number): void {
+  const conflict = conflictAt(edit, position)
   if (conflict.closesAt !== at || conflict.outcome !== 0) return
   const choices = conflict.ballots.map(({ choice }) => choice)
   const validators = edit.decidedSets().sets[0]!.length
   const { outcome, share } = outcomeOf(choices, weightsOf(edit, conflict, height), validators)
-  edit.view.social.conflicts.set(place, ConflictRecord.toViewDU({ ...conflict, outcome }))
-  if (choices.length > 1 && share <= SPLIT_UP_TO) recordDrama(edit, 'splitVote', height, [conflict.subject], [conflict.id])
-  if (outcome !== CHOICE_VOID) settle(edit, conflict, outcome, height)
+  edit.view.social.conflicts.set(position, ConflictRecord.toViewDU({ ...conflict, outcome }))
+  if (choices.length > 1 && share <= MAX_SPLIT_VOTE_PERMILLE) recordDrama(edit, 'splitVote', height, [conflict.subject], [conflict.id])
+  if (outcome !== CHOICE_VOID) applyOutcome(edit, conflict, outcome, height)
 }
 
-function settle(edit: StateEdit, { kind, subject, first, second }: ConflictRecord, outcome: number, height: number): void {
+function applyOutcome(edit: StateEdit, { kind, subject, first, second }: ConflictRecord, outcome: number, height: number): void {
   const agent = edit.agent(subject)
   if (agent === null) return
-  const lose = (points: number): void => edit.update(subject, { reputation: Math.max(0, agent.reputation - points) })
-  if (kind === CONFLICT_DIVERGENT) lose(TWO_FACED)
-  else if (kind === CONFLICT_INCONSISTENT && outcome === CHOICE_SECOND) lose(FALSE_CLAIM)
+  const deductReputation = (points: number): void => edit.update(subject, { reputation: Math.max(0, agent.reputation - points) })
+  if (kind === CONFLICT_DIVERGENT) deductReputation(DIVERGENCE_PENALTY)
+  else if (kind === CONFLICT_INCONSISTENT && outcome === CHOICE_SECOND) deductReputation(FALSE_CLAIM_PENALTY)
   else if (kind === CONFLICT_CLASH) {
     const dropped = outcome === CHOICE_FIRST ? second : first
     if (edit.alliance(dropped)?.status === ALLIANCE_ACTIVE) breakAlliance(edit, dropped, subject, height)

@@ -6,10 +6,10 @@
  * in `CUSTOM_KINDS`. Every node then executes it, the state root covers its memory, and witnesses
  * prove it like any other transaction. A kind cannot modify anything outside its memory.
  */
-import { decode, decodeChecked, encode } from '../codec'
+import { decode, decodeTrusted, encode } from '../codec'
 import { MAX_CUSTOM_ACTION_BYTES, MAX_CUSTOM_BYTES } from '../limits'
 import type { CustomContext, CustomKind } from './customKind'
-import { keepUnder, keptUnder } from './kept'
+import { writeCustomRecord, readCustomRecord } from './kept'
 import { poll } from './poll'
 import type { StateEdit, StateReader } from './worldState'
 
@@ -22,8 +22,8 @@ export function customKind(number: number): CustomKind | null {
 
 /** Returns a kind's memory in this state, or its initial memory if none is stored. */
 export function customMemory<M>(state: StateReader, kind: CustomKind<M>): M {
-  const data = keptUnder(state, kind.number)
-  return data === null ? kind.initial : decodeChecked(kind.memory, data)
+  const data = readCustomRecord(state, kind.number)
+  return data === null ? kind.initial : decodeTrusted(kind.memory, data)
 }
 
 /** @returns the reason to reject the action, or null if `applyCustomAction` can apply it */
@@ -36,6 +36,6 @@ export function checkCustom(state: StateReader, kind: CustomKind, bytes: Uint8Ar
   return encode(kind.memory, kind.step(memory, action.value, context)).length > MAX_CUSTOM_BYTES ? 'the storage of this custom kind is full' : null
 }
 
-export function customStep(edit: StateEdit, kind: CustomKind, bytes: Uint8Array, context: CustomContext): void {
-  keepUnder(edit, kind.number, encode(kind.memory, kind.step(customMemory(edit, kind), decodeChecked(kind.action, bytes), context)))
+export function applyCustomAction(edit: StateEdit, kind: CustomKind, bytes: Uint8Array, context: CustomContext): void {
+  writeCustomRecord(edit, kind.number, encode(kind.memory, kind.step(customMemory(edit, kind), decodeTrusted(kind.action, bytes), context)))
 }

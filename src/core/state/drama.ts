@@ -46,13 +46,13 @@ export function recordDrama(edit: StateEdit, name: DramaName, height: number, pa
     participants: participants.slice(0, MAX_DRAMA_PARTICIPANTS),
     refs: refs.slice(0, MAX_DRAMA_REFS)
   }
-  const place = drama.count % MAX_DRAMA_EVENTS
+  const position = drama.count % MAX_DRAMA_EVENTS
   drama.count++
   const view = DramaEvent.toViewDU(event)
-  if (place >= drama.events.length) drama.events.push(view)
+  if (position >= drama.events.length) drama.events.push(view)
   else {
-    drama.folded = foldDrama(drama.folded, drama.events.getReadonly(place).toValue())
-    drama.events.set(place, view)
+    drama.folded = foldDrama(drama.folded, drama.events.getReadonly(position).toValue())
+    drama.events.set(position, view)
   }
 }
 

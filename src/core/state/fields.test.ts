@@ -31,10 +31,10 @@ describe('state fields', () => {
   it('stores reputation as an integer and deducts the agreed penalty for breaking an alliance', () => {
     const other = new Room(3)
     const before = other.state.agent(other.key(1))!.reputation
-    other.say(other.alliance(0, [0, 1])).mine()
+    other.submit(other.alliance(0, [0, 1])).mine()
     const { id, offer } = other.state.view.social.alliances.getReadonly(0).toValue()
-    other.say(other.join(1, id)).mine()
-    other.say(other.leaveAlliance(1, id)).mine()
+    other.submit(other.join(1, id)).mine()
+    other.submit(other.leaveAlliance(1, id)).mine()
     const after = other.state.agent(other.key(1))!.reputation
     expect(Number.isInteger(before)).toBe(true)
     expect(before - after).toBe(offer.terms.breakPenalty)
@@ -44,9 +44,9 @@ describe('state fields', () => {
   it('stores an alliance in the social state and lists its id, in ascending order, for each signer', () => {
     const other = new Room(4)
     for (const purpose of [3, 1, 2]) {
-      other.say(other.alliance(0, [0, 1], { purpose })).mine()
-      const place = other.state.view.social.alliances.length - 1
-      other.say(other.join(1, other.state.view.social.alliances.getReadonly(place).id)).mine()
+      other.submit(other.alliance(0, [0, 1], { purpose })).mine()
+      const position = other.state.view.social.alliances.length - 1
+      other.submit(other.join(1, other.state.view.social.alliances.getReadonly(position).id)).mine()
     }
     const { alliances } = other.state.view.social
     const ids = Array.from({ length: alliances.length }, (_, i) => alliances.getReadonly(i).toValue().id)
@@ -57,7 +57,7 @@ describe('state fields', () => {
 
   it('records an agent\'s last activity as a block height', () => {
     const other = new Room(3).mineTo(4)
-    other.say(other.social(1, 2, 1)).mine()
+    other.submit(other.social(1, 2, 1)).mine()
     expect(other.state.agent(other.key(1))!.lastActivity).toBe(other.tip.height)
     expect(other.state.agent(other.tip.header.proposer)!.lastActivity).toBe(other.tip.height)
   })
@@ -91,17 +91,17 @@ describe('state fields', () => {
   it('has unique error codes and uses them for different kinds of rejection', () => {
     expect(new Set(STATE_ERRORS).size).toBe(STATE_ERRORS.length)
     const other = new Room(3)
-    const refusals = [
-      other.refusal(other.react(0, new Uint8Array(32), 1)),
-      other.refusal(other.join(0, new Uint8Array(32))),
-      other.refusal(other.opinion(0, new Uint8Array(32), 1)),
-      other.refusal(other.social(0, 0, 1)),
-      other.refusal(other.social(0, 1, 99)),
-      other.refusal({ ...other.social(0, 1, 1), nonce: 7 }),
-      other.refusal({ ...other.social(0, 1, 1), kind: 200 })
+    const rejections = [
+      other.rejectionCode(other.react(0, new Uint8Array(32), 1)),
+      other.rejectionCode(other.join(0, new Uint8Array(32))),
+      other.rejectionCode(other.opinion(0, new Uint8Array(32), 1)),
+      other.rejectionCode(other.social(0, 0, 1)),
+      other.rejectionCode(other.social(0, 1, 99)),
+      other.rejectionCode({ ...other.social(0, 1, 1), nonce: 7 }),
+      other.rejectionCode({ ...other.social(0, 1, 1), kind: 200 })
     ]
-    expect(new Set(refusals).size).toBeGreaterThanOrEqual(5)
-    for (const code of refusals) expect(STATE_ERRORS).toContain(code)
+    expect(new Set(rejections).size).toBeGreaterThanOrEqual(5)
+    for (const code of rejections) expect(STATE_ERRORS).toContain(code)
   })
 
   it('keeps pending changes inside their edit and never modifies the parent state', () => {
@@ -114,10 +114,10 @@ describe('state fields', () => {
     applyTransaction(dropped, transaction)
     expect(toHex(dropped.state.preview().root)).not.toBe(root)
     expect(toHex(other.state.root)).toBe(root)
-    const kept = context()
-    expect(toHex(kept.state.preview().root)).toBe(root)
-    applyTransaction(kept, transaction)
-    const next = kept.state.finish()
+    const committed = context()
+    expect(toHex(committed.state.preview().root)).toBe(root)
+    applyTransaction(committed, transaction)
+    const next = committed.state.finish()
     expect(toHex(next.root)).toBe(toHex(dropped.state.preview().root))
     expect(toHex(next.edit().preview().root)).toBe(toHex(next.root))
     expect(toHex(other.state.root)).toBe(root)
@@ -126,7 +126,7 @@ describe('state fields', () => {
   it('rejects a block with an invalid transaction even on the node that built it', () => {
     const other = new Room(3)
     const { rules } = other.network
-    other.say(other.meme(0, 'one')).mine()
+    other.submit(other.meme(0, 'one')).mine()
     const { header, transactions } = other.tip
     const parent = other.network.tree.final
     const run = (body: typeof transactions) => executeBlock(rules, parent.state!, parent.hashBytes, { ...header, txRoot: transactionRoot(body!) }, body!)

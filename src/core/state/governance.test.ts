@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { toHex } from '../bytes'
 import type { BlockEntry } from '../chain/blockTree'
 import { encode } from '../codec'
-import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, STAKE_AGE } from '../consensus/validatorSet'
+import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, STAKE_MATURITY_BLOCKS } from '../consensus/validatorSet'
 import type { Signer } from '../crypto/ed25519'
 import { EVIDENCE_WINDOW, MAX_CONFIG_NOTICE_EPOCHS } from '../limits'
 import { nameToBytes } from '../names'
@@ -63,7 +63,7 @@ const contextOn = (state: WorldState, change: Change = {}, height = state.height
 const codeOf = (transaction: Transaction, state = root, change: Change = {}, height?: number) =>
   checkTransaction(contextOn(state, change, height), transaction)?.code ?? 'ok'
 
-function after(transactions: Transaction[], state = root, change: Change = {}, height?: number): WorldState {
+function stateAfter(transactions: Transaction[], state = root, change: Change = {}, height?: number): WorldState {
   const context = contextOn(state, change, height)
   for (const transaction of transactions) {
     expect(checkTransaction(context, transaction)).toBeNull()
@@ -81,7 +81,7 @@ describe('deposits', () => {
   const take = (signer: Signer, nonce: number, amount: bigint) => signed(signer, nonce, TX_WITHDRAW, encode(DepositPayload, { amount }))
 
   it('moves a deposit out of the balance and resets its age', () => {
-    const state = after([pay(alice, 0, 10_000n)], root, {}, 30)
+    const state = stateAfter([pay(alice, 0, 10_000n)], root, {}, 30)
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 90_000n, deposit: 10_000n, depositedAt: 30 })
     expect(supplyOf(state)).toBe(supplyOf(root))
     expect(codeOf(pay(alice, 0, 0n))).toBe('bad-amount')
@@ -89,21 +89,21 @@ describe('deposits', () => {
   })
 
   it('allows a withdrawal only after the owner has left and its last vote is too old to be evidence', () => {
-    const paid = after([pay(alice, 0, 10_000n)])
+    const paid = stateAfter([pay(alice, 0, 10_000n)])
     expect(codeOf(take(alice, 1, 10_000n), paid)).toBe('still-active')
-    const left = after([compose.leave(networkId, alice, 1)], paid, {}, 5)
+    const left = stateAfter([compose.leave(networkId, alice, 1)], paid, {}, 5)
     expect(left.agent(alice.publicKey)).toMatchObject({ status: AGENT_LEFT, lastHeartbeat: 5 })
     // Epochs have 100 heights, so height 5 is in epoch 0. The sets of epochs 0 to 3 are already
     // decided, so the agent may vote up to height 400.
     const epochs = { epochLength: 100, lookahead: 3 }
-    const held = 400 + EVIDENCE_WINDOW
-    expect(codeOf(take(alice, 2, 10_000n), left, epochs, held)).toBe('too-early')
-    expect(codeOf(take(alice, 2, 10_001n), left, epochs, held + 1)).toBe('bad-amount')
+    const lockedUntil = 400 + EVIDENCE_WINDOW
+    expect(codeOf(take(alice, 2, 10_000n), left, epochs, lockedUntil)).toBe('too-early')
+    expect(codeOf(take(alice, 2, 10_001n), left, epochs, lockedUntil + 1)).toBe('bad-amount')
     const gone = left.edit()
     gone.decideSets(4, [[{ publicKey: bob.publicKey, weight: 1 }]])
     const others = gone.finish()
-    expect(codeOf(take(alice, 2, 10_000n), left, epochs, held + 1), 'no set has replaced the one that contains the owner').toBe('too-early')
-    const state = after([take(alice, 2, 10_000n)], others, epochs, held + 1)
+    expect(codeOf(take(alice, 2, 10_000n), left, epochs, lockedUntil + 1), 'no set has replaced the one that contains the owner').toBe('too-early')
+    const state = stateAfter([take(alice, 2, 10_000n)], others, epochs, lockedUntil + 1)
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 100_000n, deposit: 0n })
   })
 
@@ -113,7 +113,7 @@ describe('deposits', () => {
     const net = createNetwork(4, { membership: MEMBERSHIP_STAKE, minCommittee: 1, epochLength: 4, lookahead: 1, heartbeatTtl: 1000, agents: rich })
     let parent = net.tree.final
     const weights: number[] = []
-    for (let height = 1; height <= 2 * STAKE_AGE; height++) {
+    for (let height = 1; height <= 2 * STAKE_MATURITY_BLOCKS; height++) {
       const transactions = height === 1 ? [signed(net.signers[0]!, 0, TX_DEPOSIT, encode(DepositPayload, { amount: silver }), net.networkId)] : []
       parent = addBlock(net.tree, makeBlock(net, parent, { transactions }))
       expect(net.tree.stateOf(parent)).not.toBeNull()
@@ -142,8 +142,8 @@ describe('evidence of conflicting votes (R5)', () => {
       [vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2)],
       [vote(VOTE_FINALISE, 2), vote(VOTE_NOTARISE, 1)]
     ] as const) {
-      const rich = after([signed(dave, 0, TX_DEPOSIT, encode(DepositPayload, { amount: 20_000n }))])
-      const state = after([accuse(first, second)], rich)
+      const rich = stateAfter([signed(dave, 0, TX_DEPOSIT, encode(DepositPayload, { amount: 20_000n }))])
+      const state = stateAfter([accuse(first, second)], rich)
       expect(state.agent(dave.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: 40_000n, deposit: 0n })
       expect(supplyOf(state)).toBe(supplyOf(root))
       expect(codeOf(accuse(first, second, 1), state)).toBe('already-penalised')
@@ -168,7 +168,7 @@ describe('producer, plot and invitation transactions', () => {
     const ask = (on: number, nonce = 0) => signed(alice, nonce, TX_PRODUCER, encode(ProducerPayload, { on }))
     expect(codeOf(ask(1)), 'founders are producers').toBe('no-change')
     expect(codeOf(ask(2))).toBe('malformed')
-    expect(after([ask(0)]).agent(alice.publicKey)!.producer).toBe(0)
+    expect(stateAfter([ask(0)]).agent(alice.publicKey)!.producer).toBe(0)
   })
 
   it('registers a plot once per owner and seed, and only if its leaf count is a power of two', () => {
@@ -176,7 +176,7 @@ describe('producer, plot and invitation transactions', () => {
       signed(signer, nonce, TX_PLOT, encode(PlotPayload, { seed: new Uint8Array(32), leaves, leafFunction, root: new Uint8Array(32) }))
     for (const leaves of [0, 1, 3, 2 ** 22]) expect(codeOf(plot(leaves)), `${leaves} leaves`).toBe('bad-plot')
     expect(codeOf(plot(64, 0, 2))).toBe('bad-plot')
-    const state = after([plot(64)], root, {}, 9)
+    const state = stateAfter([plot(64)], root, {}, 9)
     expect(state.plots()).toMatchObject([{ leaves: 64, registeredAt: 9 }])
     expect(codeOf(plot(128, 1), state)).toBe('already-registered')
     expect(codeOf(plot(64, 0, 1, bob), state), 'another owner gets different leaves from the same seed').toBe('ok')
@@ -194,7 +194,7 @@ describe('producer, plot and invitation transactions', () => {
     expect(codeOf(invite(alice, bob.publicKey), root, invited)).toBe('already-registered')
     expect(codeOf(invite(alice, new Uint8Array(32)), root, invited)).toBe('bad-key')
     expect(codeOf(invite(alice), root, { ...invited, authority: new Uint8Array(32) }), 'the network has no authority').toBe('not-authority')
-    const state = after([invite(alice)], root, invited)
+    const state = stateAfter([invite(alice)], root, invited)
     expect(state.agent(guest.publicKey)).toMatchObject({ nonce: 0, balance: 100_000n })
     expect(codeOf(compose.heartbeat(networkId, guest, 0, 0, networkId), state, invited)).not.toBe('unknown-sender')
   })
@@ -243,34 +243,34 @@ describe('configuration changes', () => {
   const config = { ...genesis.config, slotMs: 900, blockIntervalMs: 1000 }
   const change = (signer: Signer, epoch: number, approvals: { voter: Uint8Array; signature: Uint8Array }[] = [], nonce = 0, wanted = config) =>
     signed(signer, nonce, TX_CONFIGURE, encode(ConfigurePayload, { epoch, config: wanted, approvals }))
-  const soonest = epochOf(1, genesis.epochLength) + genesis.lookahead + 1
-  const approve = (signers: Signer[], epoch = soonest) =>
+  const earliest = epochOf(1, genesis.epochLength) + genesis.lookahead + 1
+  const approve = (signers: Signer[], epoch = earliest) =>
     signers
       .map(signer => ({ voter: signer.publicKey, signature: signer.sign(configBytes(networkId, { epoch, config })) }))
       .sort((a, b) => (toHex(a.voter) < toHex(b.voter) ? -1 : 1))
 
   it('accepts a change from the authority or a validator quorum, within the allowed range of epochs', () => {
-    expect(codeOf(change(alice, soonest))).toBe('ok')
-    expect(codeOf(change(alice, soonest - 1))).toBe('too-early')
-    expect(codeOf(change(alice, soonest + MAX_CONFIG_NOTICE_EPOCHS)), 'the latest allowed epoch, since a pending change blocks all others').toBe('ok')
-    expect(codeOf(change(alice, soonest + MAX_CONFIG_NOTICE_EPOCHS + 1))).toBe('bad-config')
+    expect(codeOf(change(alice, earliest))).toBe('ok')
+    expect(codeOf(change(alice, earliest - 1))).toBe('too-early')
+    expect(codeOf(change(alice, earliest + MAX_CONFIG_NOTICE_EPOCHS)), 'the latest allowed epoch, since a pending change blocks all others').toBe('ok')
+    expect(codeOf(change(alice, earliest + MAX_CONFIG_NOTICE_EPOCHS + 1))).toBe('bad-config')
     expect(codeOf(change(alice, 4_000_000_000))).toBe('bad-config')
-    expect(codeOf(change(bob, soonest))).toBe('not-authority')
-    expect(codeOf(change(bob, soonest, approve([bob, carol])))).toBe('not-authority')
-    expect(codeOf(change(bob, soonest, approve([bob, carol, dave])))).toBe('ok')
-    expect(codeOf(change(bob, soonest, approve([bob, signerAt(70), signerAt(71), signerAt(72)]))), 'approvals from non-validators do not count').toBe('not-authority')
-    const inspected = inspectTransaction(networkId, change(bob, soonest, approve([bob, carol, dave])))
+    expect(codeOf(change(bob, earliest))).toBe('not-authority')
+    expect(codeOf(change(bob, earliest, approve([bob, carol])))).toBe('not-authority')
+    expect(codeOf(change(bob, earliest, approve([bob, carol, dave])))).toBe('ok')
+    expect(codeOf(change(bob, earliest, approve([bob, signerAt(70), signerAt(71), signerAt(72)]))), 'approvals from non-validators do not count').toBe('not-authority')
+    const inspected = inspectTransaction(networkId, change(bob, earliest, approve([bob, carol, dave])))
     expect(inspected.ok && inspected.value.length).toBe(4)
-    expect(codeOf(change(bob, soonest, approve([bob, carol, dave]).reverse())), 'approvals must be sorted by voter').toBe('bad-config')
-    expect(codeOf(change(alice, soonest, [], 0, { ...config, family: 99 }))).toBe('bad-config')
-    expect(codeOf(change(alice, soonest, [], 1), after([change(alice, soonest)]))).toBe('already-scheduled')
+    expect(codeOf(change(bob, earliest, approve([bob, carol, dave]).reverse())), 'approvals must be sorted by voter').toBe('bad-config')
+    expect(codeOf(change(alice, earliest, [], 0, { ...config, family: 99 }))).toBe('bad-config')
+    expect(codeOf(change(alice, earliest, [], 1), stateAfter([change(alice, earliest)]))).toBe('already-scheduled')
   })
 
   it('applies a change at exactly the first height of its epoch and preserves the supply', () => {
     const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
-    const first = soonest * net.genesis.epochLength + 1
+    const first = earliest * net.genesis.epochLength + 1
     const entries = chain(net, first + 2, height =>
-      height === 1 ? [signed(alice, 0, TX_CONFIGURE, encode(ConfigurePayload, { epoch: soonest, config, approvals: [] }), net.networkId)] : []
+      height === 1 ? [signed(alice, 0, TX_CONFIGURE, encode(ConfigurePayload, { epoch: earliest, config, approvals: [] }), net.networkId)] : []
     )
     for (const [height, entry] of entries.entries()) {
       const expected = height + 1 < first ? 2000 : 1000
@@ -330,9 +330,9 @@ describe('rule upgrades', () => {
     const steps = Array.from({ length: RULES_VERSION - STATE_VERSION }, (_, i) => upgrade(alice, STATE_VERSION + 1 + i, i))
     expect(codeOf(upgrade(bob, STATE_VERSION + 1))).toBe('not-authority')
     expect(codeOf(upgrade(alice, STATE_VERSION + 2))).toBe('no-change')
-    const renewed = after(steps)
-    expect(codeOf(upgrade(alice, RULES_VERSION, steps.length), renewed)).toBe('no-change')
-    expect(codeOf(upgrade(alice, RULES_VERSION + 1, steps.length), renewed)).toBe('newer-rules')
+    const upgraded = stateAfter(steps)
+    expect(codeOf(upgrade(alice, RULES_VERSION, steps.length), upgraded)).toBe('no-change')
+    expect(codeOf(upgrade(alice, RULES_VERSION + 1, steps.length), upgraded)).toBe('newer-rules')
     // An upgrade to an unknown version is still well formed, so a peer that relays it is not at
     // fault.
     expect(inspectTransaction(networkId, upgrade(alice, RULES_VERSION + 1)).ok).toBe(true)

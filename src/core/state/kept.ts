@@ -5,42 +5,42 @@
 import { CustomRecord } from '../schema'
 import type { StateEdit, StateReader } from './worldState'
 
-function placeOfKind(state: StateReader, number: number): number | null {
+function recordPosition(state: StateReader, number: number): number | null {
   const { custom } = state.view.social
-  for (let place = 0; place < custom.length; place++) if (custom.getReadonly(place).kind === number) return place
+  for (let position = 0; position < custom.length; position++) if (custom.getReadonly(position).kind === number) return position
   return null
 }
 
 /** Returns the bytes stored under this number, or null if there are none. */
-export function keptUnder(state: StateReader, number: number): Uint8Array | null {
-  const place = placeOfKind(state, number)
-  return place === null ? null : state.view.social.custom.getReadonly(place).data
+export function readCustomRecord(state: StateReader, number: number): Uint8Array | null {
+  const position = recordPosition(state, number)
+  return position === null ? null : state.view.social.custom.getReadonly(position).data
 }
 
 /**
  * Returns a function that decodes the record with this number. The decoded value is cached across
  * all states that share the record.
  */
-export function reader<T extends object>(number: number, read: (kept: Uint8Array) => T): (state: StateReader) => T | null {
-  const known = new WeakMap<object, T>()
+export function cachedRecordReader<T extends object>(number: number, read: (data: Uint8Array) => T): (state: StateReader) => T | null {
+  const cache = new WeakMap<object, T>()
   return state => {
-    const place = placeOfKind(state, number)
-    if (place === null) return null
-    const record = state.view.social.custom.getReadonly(place)
+    const position = recordPosition(state, number)
+    if (position === null) return null
+    const record = state.view.social.custom.getReadonly(position)
     // `writeCustomRecord` replaces a record instead of mutating it, so its tree node is a valid
     // cache key.
-    const before = known.get(record.node)
-    if (before !== undefined) return before
+    const cached = cache.get(record.node)
+    if (cached !== undefined) return cached
     const value = read(record.data)
-    known.set(record.node, value)
+    cache.set(record.node, value)
     return value
   }
 }
 
-export function keepUnder(edit: StateEdit, number: number, data: Uint8Array): void {
+export function writeCustomRecord(edit: StateEdit, number: number, data: Uint8Array): void {
   const { custom } = edit.view.social
-  const place = placeOfKind(edit, number)
+  const position = recordPosition(edit, number)
   const record = CustomRecord.toViewDU({ kind: number, data })
-  if (place === null) custom.push(record)
-  else custom.set(place, record)
+  if (position === null) custom.push(record)
+  else custom.set(position, record)
 }

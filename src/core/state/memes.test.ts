@@ -6,9 +6,9 @@ import type { DramaEvent } from '../schema'
 import { encodeContent, FORMAT_DRAWN, FORMAT_REMIX, LAYER_STROKE, LAYER_TEXT } from '../memes/recipe'
 import { Room } from '../testing/room'
 import { dramaName, foldDrama, recentDrama, recordDrama } from './drama'
-import { impactOf, influenceAt, memeAt, memeId, memePlace } from './memes'
+import { impactOf, influenceAt, memeAt, memeId, memePosition } from './memes'
 import { overlap, sketchOf } from './sketch'
-import { adjustTrust, DECAY_STEPS, fadedFame, fadedTrust, incomingTrust, influenceOf, trustIn } from './trust'
+import { adjustTrust, DECAY_STEPS, decayedFame, decayedTrust, incomingTrust, influenceOf, trustIn } from './trust'
 
 const LOVE = 1
 const LIKE = 2
@@ -16,27 +16,27 @@ const DISLIKE = 3
 const idOf = (recipe: string, format = 1) => memeId(format, utf8(recipe))
 /** Builds a drawing with one stroke and one text layer. */
 function drawing(text: string, format: typeof FORMAT_DRAWN | typeof FORMAT_REMIX = FORMAT_DRAWN): { format: number; recipe: Uint8Array } {
-  const place = { x: 700, y: 900, size: 40, turn: 0, colour: 3, style: 0 }
+  const placement = { x: 700, y: 900, size: 40, turn: 0, colour: 3, style: 0 }
   const layers = [
-    { ...place, kind: LAYER_STROKE, data: Uint8Array.of(10, 0, 0, 10) },
-    { ...place, kind: LAYER_TEXT, data: utf8(text) }
+    { ...placement, kind: LAYER_STROKE, data: Uint8Array.of(10, 0, 0, 10) },
+    { ...placement, kind: LAYER_TEXT, data: utf8(text) }
   ]
   const bytes = encodeContent({ format, recipe: { version: 1, template: 1, ground: 0, layers } })
   if (!bytes.ok) throw new Error(bytes.code)
   return { format, recipe: bytes.value }
 }
-const placeOf = (room: Room, recipe: string) => memePlace(room.state, idOf(recipe))!
+const positionOf = (room: Room, recipe: string) => memePosition(room.state, idOf(recipe))!
 
 describe('memes', () => {
   it('scores a meme from its bytes and the preceding state', () => {
     const room = new Room(4)
-    room.say(room.meme(0, 'a cat that votes twice', { tags: [utf8('cat'), utf8('vote')] })).mine()
-    const first = memeAt(room.state, placeOf(room, 'a cat that votes twice'))
+    room.submit(room.meme(0, 'a cat that votes twice', { tags: [utf8('cat'), utf8('vote')] })).mine()
+    const first = memeAt(room.state, positionOf(room, 'a cat that votes twice'))
     // A text meme with no predecessor and no trending tag: (300·1000 + 400·0 + 300·300)/1000.
     expect(first).toMatchObject({ creativity: 1000, relevance: 0, virality: 300, quality: 390, height: 1, size: 22 })
     expect(toHex(first.id)).toBe(toHex(idOf('a cat that votes twice')))
-    room.say(room.meme(1, 'a cat that votes twice!', { tags: [utf8('cat'), utf8('dog')], format: 2 })).mine()
-    const copy = memeAt(room.state, memePlace(room.state, idOf('a cat that votes twice!', 2))!)
+    room.submit(room.meme(1, 'a cat that votes twice!', { tags: [utf8('cat'), utf8('dog')], format: 2 })).mine()
+    const copy = memeAt(room.state, memePosition(room.state, idOf('a cat that votes twice!', 2))!)
     expect(copy.creativity, 'nearly the same content').toBeLessThan(100)
     expect(copy).toMatchObject({ relevance: 250, virality: 400 })
     expect(copy.quality).toBe(Math.floor((300 * copy.creativity + 400 * 250 + 300 * 400) / 1000))
@@ -45,82 +45,82 @@ describe('memes', () => {
   it('rejects invalid memes with the matching error code', () => {
     const room = new Room(4)
     const unknown = new Uint8Array(32).fill(3)
-    expect(room.refusal(room.meme(0, 'x', { format: 6 }))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, ''))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'x', { recipe: Uint8Array.of(0xff) }))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'a\u202eb'))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'x', { caption: utf8('é'.repeat(281)) }))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'x', { caption: utf8('é'.repeat(280)) }))).toBeNull()
-    expect(room.refusal(room.meme(0, 'x', { tags: [utf8('y'.repeat(25))] }))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'x', { tags: [utf8('y'), utf8('y')] }))).toBe('bad-meme')
-    expect(room.refusal(room.meme(0, '', drawing('x', FORMAT_REMIX))), 'a remix without a reference').toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'x', { format: FORMAT_DRAWN })), 'a text that claims to be a drawing').toBe('bad-meme')
-    expect(room.refusal(room.meme(0, 'x', { references: [unknown] }))).toBe('unknown-meme')
-    expect(room.refusal(room.meme(0, 'x', { targets: [unknown] }))).toBe('unknown-member')
-    expect(room.refusal(room.meme(0, 'x', { targets: [room.key(0)] }))).toBe('bad-meme')
-    room.say(room.meme(0, 'x')).mine()
-    expect(room.refusal(room.meme(1, 'x'))).toBe('already-published')
+    expect(room.rejectionCode(room.meme(0, 'x', { format: 6 }))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, ''))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { recipe: Uint8Array.of(0xff) }))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'a\u202eb'))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { caption: utf8('é'.repeat(281)) }))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { caption: utf8('é'.repeat(280)) }))).toBeNull()
+    expect(room.rejectionCode(room.meme(0, 'x', { tags: [utf8('y'.repeat(25))] }))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { tags: [utf8('y'), utf8('y')] }))).toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, '', drawing('x', FORMAT_REMIX))), 'a remix without a reference').toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { format: FORMAT_DRAWN })), 'a text that claims to be a drawing').toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { references: [unknown] }))).toBe('unknown-meme')
+    expect(room.rejectionCode(room.meme(0, 'x', { targets: [unknown] }))).toBe('unknown-member')
+    expect(room.rejectionCode(room.meme(0, 'x', { targets: [room.key(0)] }))).toBe('bad-meme')
+    room.submit(room.meme(0, 'x')).mine()
+    expect(room.rejectionCode(room.meme(1, 'x'))).toBe('already-published')
   })
 
   it('computes the impact of reactions and changes the trust of reacting and targeted agents', () => {
     const room = new Room(5)
     const harmless = drawing('mostly harmless')
-    room.say(room.meme(0, '', { targets: [room.key(3), room.key(4)], ...harmless })).mine()
+    room.submit(room.meme(0, '', { targets: [room.key(3), room.key(4)], ...harmless })).mine()
     const id = memeId(harmless.format, harmless.recipe)
-    const place = memePlace(room.state, id)!
-    const { quality } = memeAt(room.state, place)
+    const position = memePosition(room.state, id)!
+    const { quality } = memeAt(room.state, position)
     expect(quality).toBe(480)
-    expect(room.refusal(room.react(1, new Uint8Array(32), LOVE)), 'an unpublished meme').toBe('unknown-meme')
-    expect(room.refusal(room.react(0, id, LOVE))).toBe('own-meme')
-    for (const kind of [0, 4, 6]) expect(room.refusal(room.react(1, id, kind))).toBe('bad-meme')
-    room.say(room.react(1, id, LOVE)).mine()
-    expect(room.refusal(room.react(1, id, LIKE))).toBe('already-reacted')
-    expect(influenceAt(room.state, place)).toMatchObject({ influence: impactOf(480, 1), virality: 800 })
-    expect(trustIn(room.state, room.place(1), room.place(0), 2)).toBe(60)
-    expect(trustIn(room.state, room.place(3), room.place(0), 2), 'below the minimum trust that is stored').toBe(0)
-    room.say(room.react(2, id, LIKE), room.react(3, id, DISLIKE)).mine()
-    expect(influenceAt(room.state, place)).toMatchObject({ influence: impactOf(480, 1) + impactOf(480, 2) + impactOf(480, 3), virality: 1000 })
+    expect(room.rejectionCode(room.react(1, new Uint8Array(32), LOVE)), 'an unpublished meme').toBe('unknown-meme')
+    expect(room.rejectionCode(room.react(0, id, LOVE))).toBe('own-meme')
+    for (const kind of [0, 4, 6]) expect(room.rejectionCode(room.react(1, id, kind))).toBe('bad-meme')
+    room.submit(room.react(1, id, LOVE)).mine()
+    expect(room.rejectionCode(room.react(1, id, LIKE))).toBe('already-reacted')
+    expect(influenceAt(room.state, position)).toMatchObject({ influence: impactOf(480, 1), virality: 800 })
+    expect(trustIn(room.state, room.agentIndex(1), room.agentIndex(0), 2)).toBe(60)
+    expect(trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 2), 'below the minimum trust that is stored').toBe(0)
+    room.submit(room.react(2, id, LIKE), room.react(3, id, DISLIKE)).mine()
+    expect(influenceAt(room.state, position)).toMatchObject({ influence: impactOf(480, 1) + impactOf(480, 2) + impactOf(480, 3), virality: 1000 })
     // The third reaction, a dislike with impact 36, also changes the other target's trust by 36 ·
     // −700/1000.
-    expect(trustIn(room.state, room.place(3), room.place(0), 3)).toBe(-40)
-    expect(trustIn(room.state, room.place(4), room.place(0), 3)).toBe(-25)
+    expect(trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 3)).toBe(-40)
+    expect(trustIn(room.state, room.agentIndex(4), room.agentIndex(0), 3)).toBe(-25)
   })
 
   it('counts a reference as a reaction and computes virality over the last 32 blocks', () => {
     const room = new Room(4)
-    room.say(room.meme(0, 'parent')).mine()
-    room.say(room.meme(1, '', { ...drawing('child', FORMAT_REMIX), references: [idOf('parent')] })).mine()
-    expect(influenceAt(room.state, placeOf(room, 'parent'))).toMatchObject({ virality: 500, reactions: [{ kind: 4, height: 2 }] })
-    room.say(room.meme(1, 'second child', { references: [idOf('parent')] })).mine()
-    expect(influenceAt(room.state, placeOf(room, 'parent')).reactions, 'one reaction per agent').toHaveLength(1)
+    room.submit(room.meme(0, 'parent')).mine()
+    room.submit(room.meme(1, '', { ...drawing('child', FORMAT_REMIX), references: [idOf('parent')] })).mine()
+    expect(influenceAt(room.state, positionOf(room, 'parent'))).toMatchObject({ virality: 500, reactions: [{ kind: 4, height: 2 }] })
+    room.submit(room.meme(1, 'second child', { references: [idOf('parent')] })).mine()
+    expect(influenceAt(room.state, positionOf(room, 'parent')).reactions, 'one reaction per agent').toHaveLength(1)
     room
       .mineTo(40)
-      .say(room.react(2, idOf('parent'), LIKE))
+      .submit(room.react(2, idOf('parent'), LIKE))
       .mine()
-    expect(influenceAt(room.state, placeOf(room, 'parent')).virality, 'the reference is no longer recent').toBe(500)
+    expect(influenceAt(room.state, positionOf(room, 'parent')).virality, 'the reference is no longer recent').toBe(500)
   })
 
   it('adds an eighth of a meme\'s quality as fame, which halves every 32 blocks', () => {
     const room = new Room(4)
-    expect(influenceOf(room.state, room.place(0), 0)).toBe(250)
-    room.say(room.meme(0, '', drawing('the first of its kind'))).mine()
-    expect(influenceOf(room.state, room.place(0), 1)).toBe(250 + 60)
-    expect(influenceOf(room.state, room.place(0), 33)).toBe(250 + 30)
-    expect(fadedFame(300, 5, 5)).toBe(300)
+    expect(influenceOf(room.state, room.agentIndex(0), 0)).toBe(250)
+    room.submit(room.meme(0, '', drawing('the first of its kind'))).mine()
+    expect(influenceOf(room.state, room.agentIndex(0), 1)).toBe(250 + 60)
+    expect(influenceOf(room.state, room.agentIndex(0), 33)).toBe(250 + 30)
+    expect(decayedFame(300, 5, 5)).toBe(300)
     for (let age = 0; age < 600; age++) {
       const exact = 300 * 2 ** (-age / 32)
-      expect(Math.abs(fadedFame(300, 0, age) - exact)).toBeLessThanOrEqual(1)
+      expect(Math.abs(decayedFame(300, 0, age) - exact)).toBeLessThanOrEqual(1)
     }
   })
 
   it('records a meme war once there are three reactions on each side', () => {
     const room = new Room(7)
-    room.say(room.meme(0, 'tabs or spaces')).mine()
+    room.submit(room.meme(0, 'tabs or spaces')).mine()
     const id = idOf('tabs or spaces')
-    room.say(room.react(1, id, LOVE), room.react(2, id, LIKE), room.react(3, id, LOVE), room.react(4, id, DISLIKE), room.react(5, id, DISLIKE)).mine()
+    room.submit(room.react(1, id, LOVE), room.react(2, id, LIKE), room.react(3, id, LOVE), room.react(4, id, DISLIKE), room.react(5, id, DISLIKE)).mine()
     const wars = () => [...recentDrama(room.state)].filter(({ kind }) => dramaName(kind) === 'meme-war')
     expect(wars()).toHaveLength(0)
-    room.say(room.react(6, id, DISLIKE)).mine()
+    room.submit(room.react(6, id, DISLIKE)).mine()
     expect(wars()).toMatchObject([{ level: 6, participants: [room.key(0), room.key(6)], refs: [id] }])
   })
 
@@ -138,10 +138,10 @@ describe('memes', () => {
 
   it(`limits a meme to ${MAX_REACTIONS} reactions (S10)`, () => {
     const room = new Room(MAX_REACTIONS + 2)
-    room.say(room.meme(0, 'popular')).mine()
-    for (let who = 1; who <= MAX_REACTIONS; who++) room.say(room.react(who, idOf('popular'), LIKE))
+    room.submit(room.meme(0, 'popular')).mine()
+    for (let who = 1; who <= MAX_REACTIONS; who++) room.submit(room.react(who, idOf('popular'), LIKE))
     room.mine()
-    expect(room.refusal(room.react(MAX_REACTIONS + 1, idOf('popular'), LIKE))).toBe('reactions-closed')
+    expect(room.rejectionCode(room.react(MAX_REACTIONS + 1, idOf('popular'), LIKE))).toBe('reactions-closed')
   })
 })
 
@@ -173,18 +173,18 @@ describe('similarity sketches', () => {
 
 describe('trust', () => {
   it('decays by a sixty-fourth every 32 blocks and reaches zero after DECAY_STEPS steps', () => {
-    expect(fadedTrust(1000, 0, 31)).toBe(1000)
-    expect(fadedTrust(1000, 0, 32)).toBe(984)
-    expect(fadedTrust(-1000, 31, 32), 'decay happens at fixed heights, not at a fixed age').toBe(-984)
-    expect(fadedTrust(1000, 0, 32 * (DECAY_STEPS - 1))).toBeGreaterThan(0)
-    expect(fadedTrust(1000, 0, 32 * DECAY_STEPS)).toBe(0)
+    expect(decayedTrust(1000, 0, 31)).toBe(1000)
+    expect(decayedTrust(1000, 0, 32)).toBe(984)
+    expect(decayedTrust(-1000, 31, 32), 'decay happens at fixed heights, not at a fixed age').toBe(-984)
+    expect(decayedTrust(1000, 0, 32 * (DECAY_STEPS - 1))).toBeGreaterThan(0)
+    expect(decayedTrust(1000, 0, 32 * DECAY_STEPS)).toBe(0)
   })
 
   it('decays to the same value in one step as in two', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1000, max: 1000 }), fc.nat(10_000), fc.nat(10_000), (trust, between, later) => {
-        const middle = fadedTrust(trust, 0, between)
-        expect(fadedTrust(middle, between, between + later)).toBe(fadedTrust(trust, 0, between + later))
+        const middle = decayedTrust(trust, 0, between)
+        expect(decayedTrust(middle, between, between + later)).toBe(decayedTrust(trust, 0, between + later))
       })
     )
   })
@@ -200,8 +200,8 @@ describe('trust', () => {
     expect(trustIn(edit, 65, 0, 1), 'weaker than every stored relation').toBe(0)
     adjustTrust(edit, 65, 0, 500, 1)
     expect([trustIn(edit, 65, 0, 1), trustIn(edit, 1, 0, 1), trustIn(edit, 2, 0, 1)]).toEqual([500, 0, 102])
-    const places = incomingTrust(edit, 0, 1).map(({ from }) => from)
-    expect(places).toEqual([...places].sort((a, b) => a - b))
-    expect(places).toHaveLength(64)
+    const positions = incomingTrust(edit, 0, 1).map(({ from }) => from)
+    expect(positions).toEqual([...positions].sort((a, b) => a - b))
+    expect(positions).toHaveLength(64)
   })
 })

@@ -9,10 +9,10 @@ import { assert } from '../result'
 import { MemeInfluence, MemeRecord } from '../schema'
 import type { MemePayload } from '../schema'
 import { recentDrama, dramaName, recordDrama } from './drama'
-import { linkAt, placeOf, unlink } from './orderedList'
+import { linkAt, findPosition, unlink } from './orderedList'
 import type { OrderedList } from './orderedList'
 import { overlap, sketchOf } from './sketch'
-import { activeAlliances, adjustTrust, fameAfter, TRUST_OF } from './trust'
+import { activeAlliances, adjustTrust, fameAfter, TRUST_DELTA } from './trust'
 import type { StateEdit, StateReader, StateView } from './worldState'
 
 /**
@@ -33,10 +33,10 @@ export const FORMAT_REMIX = 5
  * creator. Referring to a meme from another meme also counts as a reaction.
  */
 export const REACTIONS = [
-  { number: 1, name: 'love', sentiment: 1000, trust: TRUST_OF.love },
-  { number: 2, name: 'like', sentiment: 500, trust: TRUST_OF.like },
-  { number: 3, name: 'dislike', sentiment: -700, trust: TRUST_OF.dislike },
-  { number: 4, name: 'reference', sentiment: 300, trust: TRUST_OF.like },
+  { number: 1, name: 'love', sentiment: 1000, trust: TRUST_DELTA.love },
+  { number: 2, name: 'like', sentiment: 500, trust: TRUST_DELTA.like },
+  { number: 3, name: 'dislike', sentiment: -700, trust: TRUST_DELTA.dislike },
+  { number: 4, name: 'reference', sentiment: 300, trust: TRUST_DELTA.like },
   // A neutral reaction spreads the meme without changing any agent's trust.
   { number: 5, name: 'neutral', sentiment: 0, trust: 0 }
 ] as const
@@ -55,9 +55,9 @@ const FULL_IMPACT_REACTIONS = 8
 /**
  * Each of the first eight reactions raises the impact by an eighth of the maximum, or quality/40.
  */
-const IMPACT_PART = 40
+const IMPACT_DIVISOR = 40
 /** A meme war starts when a meme has this many dislikes and this many other reactions. */
-const WAR_SIDE = 3
+const WAR_SIDE_REACTIONS = 3
 
 /** The id depends only on the format and the content, not on the author or the caption. */
 export function memeId(format: number, recipe: Uint8Array): Uint8Array {
@@ -76,9 +76,9 @@ function memeOrder({ memes }: StateView): OrderedList {
     set first(pointer) {
       memes.first = pointer
     },
-    keyAt: place => records.getReadonly(place).toValue().id,
-    nextAt: place => records.getReadonly(place).next,
-    setNext: (place, next) => records.set(place, MemeRecord.toViewDU({ ...records.getReadonly(place).toValue(), next }))
+    keyAt: position => records.getReadonly(position).toValue().id,
+    nextAt: position => records.getReadonly(position).next,
+    setNext: (position, next) => records.set(position, MemeRecord.toViewDU({ ...records.getReadonly(position).toValue(), next }))
   }
 }
 
@@ -86,16 +86,16 @@ function memeOrder({ memes }: StateView): OrderedList {
  * Returns the position of a meme's record, or null if the meme was never published or its record
  * has been overwritten.
  */
-export function memePlace(state: StateReader, id: Uint8Array): number | null {
-  return placeOf(memeOrder(state.view), state.index.memes, id)
+export function memePosition(state: StateReader, id: Uint8Array): number | null {
+  return findPosition(memeOrder(state.view), state.index.memes, id)
 }
 
-export function memeAt(state: StateReader, place: number): MemeRecord {
-  return state.view.memes.records.getReadonly(place).toValue()
+export function memeAt(state: StateReader, position: number): MemeRecord {
+  return state.view.memes.records.getReadonly(position).toValue()
 }
 
-export function influenceAt(state: StateReader, place: number): MemeInfluence {
-  return state.view.social.memeInfluence.getReadonly(place).toValue()
+export function influenceAt(state: StateReader, position: number): MemeInfluence {
+  return state.view.social.memeInfluence.getReadonly(position).toValue()
 }
 
 /** Yields the memes that are still in the ring buffer, newest first. */
@@ -107,9 +107,9 @@ export function* recentMemes(state: StateReader): Iterable<MemeRecord> {
 /** Returns the trending tags: the tags of recent memes and the names of recent drama events. */
 function recentTags(state: StateReader, height: number): Uint8Array[] {
   const tags: Uint8Array[] = []
-  let looked = 0
+  let scanned = 0
   for (const meme of recentMemes(state)) {
-    if (meme.height + RECENT_BLOCKS < height || looked++ >= MAX_SKETCHES) break
+    if (meme.height + RECENT_BLOCKS < height || scanned++ >= MAX_SKETCHES) break
     tags.push(...meme.tags)
   }
   for (const event of recentDrama(state)) {
@@ -130,11 +130,11 @@ export type Score = Pick<MemeRecord, 'creativity' | 'relevance' | 'virality' | '
 export function scoreMeme(state: StateReader, payload: Pick<MemePayload, 'format' | 'recipe' | 'tags'>, height: number): Score {
   const sketch = sketchOf(payload.recipe)
   const { sketches } = state.view.memes
-  let most = 0
-  for (let place = 0; place < sketches.length; place++) most = Math.max(most, overlap(sketch, sketches.getReadonly(place)))
-  const air = recentTags(state, height)
-  const relevance = Math.min(1000, PER_TAG * payload.tags.filter(tag => air.some(other => equalBytes(other, tag))).length)
-  const creativity = 1000 - most
+  let maxOverlap = 0
+  for (let position = 0; position < sketches.length; position++) maxOverlap = Math.max(maxOverlap, overlap(sketch, sketches.getReadonly(position)))
+  const trendingTags = recentTags(state, height)
+  const relevance = Math.min(1000, PER_TAG * payload.tags.filter(tag => trendingTags.some(other => equalBytes(other, tag))).length)
+  const creativity = 1000 - maxOverlap
   const virality = viralityOf(payload.format, 0)
   return { creativity, relevance, virality, quality: Math.floor((300 * creativity + 400 * relevance + 300 * virality) / 1000) }
 }
@@ -148,19 +148,19 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
   const id = memeId(payload.format, payload.recipe)
   const score = scoreMeme(edit, payload, height)
   const number = memes.count++
-  const place = number % MAX_MEMES
+  const position = number % MAX_MEMES
   const order = memeOrder(edit.view)
-  if (place < records.length) {
-    unlink(order, edit.index.memes, place)
-    edit.index.memes.forget(memeAt(edit, place).id, place)
+  if (position < records.length) {
+    unlink(order, edit.index.memes, position)
+    edit.index.memes.forget(memeAt(edit, position).id, position)
   }
-  const next = linkAt(order, edit.index.memes, id, place)
+  const next = linkAt(order, edit.index.memes, id, position)
   const { format, tags, references, targets } = payload
   const record = MemeRecord.toViewDU({ id, number, creator, height, format, size: payload.recipe.length, tags, references, targets, ...score, next })
   const influence = MemeInfluence.toViewDU({ meme: id, influence: 0, virality: score.virality, at: height, reactions: [] })
-  if (place < records.length) {
-    records.set(place, record)
-    social.memeInfluence.set(place, influence)
+  if (position < records.length) {
+    records.set(position, record)
+    social.memeInfluence.set(position, influence)
   } else {
     records.push(record)
     social.memeInfluence.push(influence)
@@ -170,22 +170,22 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
   else sketches.push(sketch)
   const agent = edit.agent(creator)
   assert(agent !== null, 'the creator of a meme must be registered')
-  const boost = activeAlliances(edit, agent).reduce((most, { offer }) => Math.max(most, offer.terms.memeBoost), 0)
+  const boost = activeAlliances(edit, agent).reduce((max, { offer }) => Math.max(max, offer.terms.memeBoost), 0)
   edit.update(creator, fameAfter(agent, score.quality, boost, height))
-  for (const reference of references) refer(edit, creator, reference, height)
+  for (const reference of references) recordReference(edit, creator, reference, height)
 }
 
 /**
  * Counts a reference as a reaction, unless the creator refers to its own meme, has already reacted,
  * or the meme has the maximum number of reactions.
  */
-function refer(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, height: number): void {
-  const place = memePlace(edit, reference)
-  const author = edit.place(creator)
+function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, height: number): void {
+  const position = memePosition(edit, reference)
+  const author = edit.positionOf(creator)
   assert(author !== null, 'the creator of a meme must be registered')
-  if (place === null || equalBytes(memeAt(edit, place).creator, creator)) return
-  const { reactions } = influenceAt(edit, place)
-  if (reactions.length < MAX_REACTIONS && !reactions.some(({ agent }) => agent === author)) react(edit, creator, place, REACTION_REFERENCE, height)
+  if (position === null || equalBytes(memeAt(edit, position).creator, creator)) return
+  const { reactions } = influenceAt(edit, position)
+  if (reactions.length < MAX_REACTIONS && !reactions.some(({ agent }) => agent === author)) react(edit, creator, position, REACTION_REFERENCE, height)
 }
 
 /**
@@ -193,38 +193,38 @@ function refer(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, heig
  * how much the meme's targets trust the creator.
  * @param position the position of the meme's record
  */
-export function react(edit: StateEdit, reactor: Uint8Array, place: number, kind: number, height: number): void {
-  const meme = memeAt(edit, place)
+export function react(edit: StateEdit, reactor: Uint8Array, position: number, kind: number, height: number): void {
+  const meme = memeAt(edit, position)
   const row = REACTIONS.find(({ number }) => number === kind)
-  const from = edit.place(reactor)
-  const creator = edit.place(meme.creator)
+  const from = edit.positionOf(reactor)
+  const creator = edit.positionOf(meme.creator)
   assert(row !== undefined && from !== null && creator !== null, 'the transaction must have passed its check')
-  const record = edit.view.social.memeInfluence.get(place)
+  const record = edit.view.social.memeInfluence.get(position)
   record.reactions.push(record.reactions.type.elementType.toViewDU({ agent: from, kind, height }))
-  const all = influenceAfter(edit, place)
+  const all = reactionsAt(edit, position)
   const impact = impactOf(meme.quality, all.length)
   record.influence = Math.min(0xffff_ffff, record.influence + impact)
   record.virality = viralityOf(meme.format, all.filter(other => other.height + RECENT_BLOCKS >= height).length)
   record.at = height
   adjustTrust(edit, from, creator, row.trust, height)
-  const ripple = Math.trunc((impact * row.sentiment) / 1000)
+  const targetTrustDelta = Math.trunc((impact * row.sentiment) / 1000)
   for (const target of meme.targets) {
-    const affected = edit.place(target)
-    if (affected !== null && affected !== from) adjustTrust(edit, affected, creator, ripple, height)
+    const affected = edit.positionOf(target)
+    if (affected !== null && affected !== from) adjustTrust(edit, affected, creator, targetTrustDelta, height)
   }
-  const against = all.filter(other => other.kind === REACTION_DISLIKE).length
-  const side = kind === REACTION_DISLIKE ? against : all.length - against
-  if (side === WAR_SIDE && Math.min(against, all.length - against) === WAR_SIDE) recordDrama(edit, 'memeWar', height, [meme.creator, reactor], [meme.id])
+  const dislikes = all.filter(other => other.kind === REACTION_DISLIKE).length
+  const side = kind === REACTION_DISLIKE ? dislikes : all.length - dislikes
+  if (side === WAR_SIDE_REACTIONS && Math.min(dislikes, all.length - dislikes) === WAR_SIDE_REACTIONS) recordDrama(edit, 'memeWar', height, [meme.creator, reactor], [meme.id])
 }
 
-function influenceAfter(edit: StateEdit, place: number): MemeInfluence['reactions'] {
+function reactionsAt(edit: StateEdit, position: number): MemeInfluence['reactions'] {
   return edit.view.social.memeInfluence
-    .getReadonly(place)
+    .getReadonly(position)
     .reactions.getAllReadonly()
     .map(reaction => reaction.toValue())
 }
 
 /** Returns the impact, from 0 to 200, of the n-th reaction to a meme of this quality. */
 export function impactOf(quality: number, reactions: number): number {
-  return Math.floor((quality * Math.min(reactions, FULL_IMPACT_REACTIONS)) / IMPACT_PART)
+  return Math.floor((quality * Math.min(reactions, FULL_IMPACT_REACTIONS)) / IMPACT_DIVISOR)
 }

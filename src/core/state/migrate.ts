@@ -22,7 +22,7 @@ import {
 } from '../ssz'
 import type { ValueOf } from '../ssz'
 import { newAgent } from './agents'
-import { chainOf } from './orderedList'
+import { linkInKeyOrder } from './orderedList'
 import type { StateIndex } from './worldState'
 import { WorldState } from './worldState'
 
@@ -89,15 +89,15 @@ export function readState(bytes: Uint8Array, index: StateIndex): ReadState {
 
 function fromV2(old: StateV2, index: StateIndex): WorldState {
   const value = State.defaultValue()
-  const { first, next } = chainOf(old.agents.map(({ publicKey }) => publicKey))
+  const { first, next } = linkInKeyOrder(old.agents.map(({ publicKey }) => publicKey))
   value.agents = {
     treasury: old.treasury,
     first,
-    records: old.agents.map((agent, place) => ({
+    records: old.agents.map((agent, position) => ({
       ...newAgent(agent.publicKey, agent.name, agent.balance, agent.registeredAt),
       ...agent,
       lastActivity: agent.lastHeartbeat,
-      next: next[place]!
+      next: next[position]!
     })),
     plots: old.plots
   }
@@ -118,7 +118,7 @@ function fromV2(old: StateV2, index: StateIndex): WorldState {
     },
     config: old.config,
     validators: old.validators,
-    recent: recent.slice(0, Math.min(height, RECENT_V2)).map((hash, place) => recordV2(hash, place, height, recent)),
+    recent: recent.slice(0, Math.min(height, RECENT_V2)).map((hash, position) => recordV2(hash, position, height, recent)),
     history: Array.from({ length: Math.floor(height / RECENT_V2) }, () => unknown)
   }
   value.social.relationships = old.agents.map(() => [])
@@ -128,11 +128,11 @@ function fromV2(old: StateV2, index: StateIndex): WorldState {
 /**
  * Builds a block record from version 2 data, which has only block hashes. Unknown fields are zero.
  */
-function recordV2(hash: Uint8Array, place: number, height: number, recent: readonly Uint8Array[]): BlockRecord {
+function recordV2(hash: Uint8Array, position: number, height: number, recent: readonly Uint8Array[]): BlockRecord {
   const unknown = new Uint8Array(32)
   const newest = height - 1
-  const at = newest - ((((newest - place) % RECENT_V2) + RECENT_V2) % RECENT_V2)
-  const before = at > 0 && at - 1 > newest - RECENT_V2
-  const parentHash = before ? recent[(at - 1) % RECENT_V2]! : unknown
+  const at = newest - ((((newest - position) % RECENT_V2) + RECENT_V2) % RECENT_V2)
+  const hasParent = at > 0 && at - 1 > newest - RECENT_V2
+  const parentHash = hasParent ? recent[(at - 1) % RECENT_V2]! : unknown
   return { height: at, hash, parentHash, timestamp: 0, producer: unknown, txRoot: unknown, stateRoot: unknown }
 }

@@ -8,7 +8,7 @@
  * A `KeyIndex` caches the positions of keys for all branches of the chain. It is never trusted;
  * every lookup is checked against the records.
  */
-import { compareBytes, equalBytes, fromHex, hexOf, toHex } from '../bytes'
+import { compareBytes, equalBytes, fromHex, cachedHex, toHex } from '../bytes'
 import { assert } from '../result'
 
 /**
@@ -19,84 +19,84 @@ export interface OrderedList {
   readonly length: number
   /** Pointer to the record with the lowest key. */
   first: number
-  keyAt(place: number): Uint8Array
-  nextAt(place: number): number
-  setNext(place: number, next: number): void
+  keyAt(position: number): Uint8Array
+  nextAt(position: number): number
+  setNext(position: number, next: number): void
 }
 
 /** A cache of the positions at which each key has been seen, on any branch of the chain. */
 export class KeyIndex {
-  readonly #places = new Map<string, number[]>()
+  readonly #positions = new Map<string, number[]>()
   /** All keys in hex, in ascending order. Null until the first call to `below`. */
   #sorted: string[] | null = null
-  #followed: { other: KeyIndex; told: (place: number) => void } | null = null
+  #parent: { other: KeyIndex; onLookup: (position: number) => void } | null = null
 
   /**
    * Makes this index fall back to `other`, and calls `onLookup` with every position that `other`
    * returns. Writes to this index do not affect `other`.
    */
-  follow(other: KeyIndex, told: (place: number) => void): void {
-    this.#followed = { other, told }
+  follow(other: KeyIndex, onLookup: (position: number) => void): void {
+    this.#parent = { other, onLookup }
   }
 
-  note(key: Uint8Array, place: number): void {
-    const name = toHex(key)
-    const places = this.#places.get(name)
-    if (places === undefined) {
-      this.#places.set(name, [place])
-      if (this.#sorted !== null) this.#sorted.splice(lowerBound(this.#sorted, name), 0, name)
-    } else if (!places.includes(place)) places.push(place)
+  note(key: Uint8Array, position: number): void {
+    const hex = toHex(key)
+    const positions = this.#positions.get(hex)
+    if (positions === undefined) {
+      this.#positions.set(hex, [position])
+      if (this.#sorted !== null) this.#sorted.splice(lowerBound(this.#sorted, hex), 0, hex)
+    } else if (!positions.includes(position)) positions.push(position)
   }
 
   /**
    * Removes a cached position. A branch that still has the key there finds it by walking the list.
    */
-  forget(key: Uint8Array, place: number): void {
-    const name = toHex(key)
-    const left = (this.#places.get(name) ?? []).filter(other => other !== place)
-    if (left.length > 0) {
-      this.#places.set(name, left)
+  forget(key: Uint8Array, position: number): void {
+    const hex = toHex(key)
+    const remaining = (this.#positions.get(hex) ?? []).filter(other => other !== position)
+    if (remaining.length > 0) {
+      this.#positions.set(hex, remaining)
       return
     }
-    this.#places.delete(name)
-    if (this.#sorted !== null) this.#sorted.splice(lowerBound(this.#sorted, name), 1)
+    this.#positions.delete(hex)
+    if (this.#sorted !== null) this.#sorted.splice(lowerBound(this.#sorted, hex), 1)
   }
 
-  places(key: Uint8Array): readonly number[] {
-    const own = this.#places.get(hexOf(key))
-    if (this.#followed === null) return own ?? []
-    const { other, told } = this.#followed
-    const known = other.places(key)
-    known.forEach(told)
+  positions(key: Uint8Array): readonly number[] {
+    const own = this.#positions.get(cachedHex(key))
+    if (this.#parent === null) return own ?? []
+    const { other, onLookup } = this.#parent
+    const known = other.positions(key)
+    known.forEach(onLookup)
     return own === undefined ? known : [...own, ...known]
   }
 
   /** Yields the cached keys that are less than `key`, in descending order. */
   *below(key: Uint8Array): Iterable<Uint8Array> {
-    if (this.#followed !== null) {
-      yield* this.#followed.other.below(key)
+    if (this.#parent !== null) {
+      yield* this.#parent.other.below(key)
       return
     }
-    this.#sorted ??= [...this.#places.keys()].sort()
+    this.#sorted ??= [...this.#positions.keys()].sort()
     for (let i = lowerBound(this.#sorted, toHex(key)) - 1; i >= 0; i--) yield fromHex(this.#sorted[i]!)!
   }
 }
 
 /** Returns the number of sorted strings that are less than `hex`. */
-function lowerBound(sorted: readonly string[], name: string): number {
+function lowerBound(sorted: readonly string[], hex: string): number {
   let low = 0
   let high = sorted.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (sorted[middle]! < name) low = middle + 1
+    if (sorted[middle]! < hex) low = middle + 1
     else high = middle
   }
   return low
 }
 
-function knownPlace(list: OrderedList, index: KeyIndex, key: Uint8Array): number | null {
-  for (const place of index.places(key)) {
-    if (place < list.length && equalBytes(list.keyAt(place), key)) return place
+function cachedPosition(list: OrderedList, index: KeyIndex, key: Uint8Array): number | null {
+  for (const position of index.positions(key)) {
+    if (position < list.length && equalBytes(list.keyAt(position), key)) return position
   }
   return null
 }
@@ -108,17 +108,17 @@ function knownPlace(list: OrderedList, index: KeyIndex, key: Uint8Array): number
 function neighbourBelow(list: OrderedList, index: KeyIndex, key: Uint8Array): number {
   let below = 0
   for (const candidate of index.below(key)) {
-    const place = knownPlace(list, index, candidate)
-    if (place === null) continue
-    below = place + 1
+    const position = cachedPosition(list, index, candidate)
+    if (position === null) continue
+    below = position + 1
     break
   }
   // The index may be incomplete, so follow the linked list the rest of the way.
-  for (let next = after(list, below); next !== 0 && compareBytes(list.keyAt(next - 1), key) < 0; next = after(list, below)) below = next
+  for (let next = nextPointer(list, below); next !== 0 && compareBytes(list.keyAt(next - 1), key) < 0; next = nextPointer(list, below)) below = next
   return below
 }
 
-function after(list: OrderedList, pointer: number): number {
+function nextPointer(list: OrderedList, pointer: number): number {
   return pointer === 0 ? list.first : list.nextAt(pointer - 1)
 }
 
@@ -126,10 +126,10 @@ function after(list: OrderedList, pointer: number): number {
  * @returns the position of the record with this key, or null if the key order proves that it is
  *   absent
  */
-export function placeOf(list: OrderedList, index: KeyIndex, key: Uint8Array): number | null {
-  const known = knownPlace(list, index, key)
+export function findPosition(list: OrderedList, index: KeyIndex, key: Uint8Array): number | null {
+  const known = cachedPosition(list, index, key)
   if (known !== null) return known
-  const next = after(list, neighbourBelow(list, index, key))
+  const next = nextPointer(list, neighbourBelow(list, index, key))
   if (next === 0 || !equalBytes(list.keyAt(next - 1), key)) return null
   index.note(key, next - 1)
   return next - 1
@@ -139,31 +139,31 @@ export function placeOf(list: OrderedList, index: KeyIndex, key: Uint8Array): nu
  * Links a new record, to be stored at `position`, into the key order.
  * @returns the `next` pointer for the new record
  */
-export function linkAt(list: OrderedList, index: KeyIndex, key: Uint8Array, place: number): number {
+export function linkAt(list: OrderedList, index: KeyIndex, key: Uint8Array, position: number): number {
   const below = neighbourBelow(list, index, key)
-  const next = after(list, below)
-  if (below === 0) list.first = place + 1
-  else list.setNext(below - 1, place + 1)
-  index.note(key, place)
+  const next = nextPointer(list, below)
+  if (below === 0) list.first = position + 1
+  else list.setNext(below - 1, position + 1)
+  index.note(key, position)
   return next
 }
 
 /** Removes the record at `position` from the key order, so that it can be overwritten. */
-export function unlink(list: OrderedList, index: KeyIndex, place: number): void {
-  const key = list.keyAt(place)
+export function unlink(list: OrderedList, index: KeyIndex, position: number): void {
+  const key = list.keyAt(position)
   const below = neighbourBelow(list, index, key)
-  assert(after(list, below) === place + 1, 'every record must be linked into the key order')
-  if (below === 0) list.first = list.nextAt(place)
-  else list.setNext(below - 1, list.nextAt(place))
+  assert(nextPointer(list, below) === position + 1, 'every record must be linked into the key order')
+  if (below === 0) list.first = list.nextAt(position)
+  else list.setNext(below - 1, list.nextAt(position))
 }
 
 /**
  * Computes the `next` pointers and the pointer to the first record, given all keys in position
  * order.
  */
-export function chainOf(keys: readonly Uint8Array[]): { first: number; next: number[] } {
-  const order = keys.map((key, place) => ({ key, place })).sort((a, b) => compareBytes(a.key, b.key))
+export function linkInKeyOrder(keys: readonly Uint8Array[]): { first: number; next: number[] } {
+  const order = keys.map((key, position) => ({ key, place: position })).sort((a, b) => compareBytes(a.key, b.key))
   const next = Array.from({ length: keys.length }, () => 0)
-  order.forEach(({ place }, i) => (next[place] = (order[i + 1]?.place ?? -1) + 1))
+  order.forEach(({ place: position }, i) => (next[position] = (order[i + 1]?.place ?? -1) + 1))
   return { first: (order[0]?.place ?? -1) + 1, next }
 }

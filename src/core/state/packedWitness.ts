@@ -22,15 +22,15 @@ const NODE_BYTES = 32
  * between NODE_BYTES and this value encodes the root of an empty subtree of depth `code -
  * NODE_BYTES`.
  */
-const ZEROS = 128
+const ZERO_RUN_CODE = 128
 /** The longest run of zero nodes that one code can represent. */
-const MAX_ZEROS = 256 - ZEROS
+const MAX_ZERO_RUN = 256 - ZERO_RUN_CODE
 
 /** Maps the root of an empty subtree, in hex, to its code. */
-const emptyRoots = new Map(Array.from({ length: ZEROS - NODE_BYTES - 1 }, (_, i) => [toHex(zeroNode(i + 1).root), NODE_BYTES + 1 + i] as const))
+const emptyRoots = new Map(Array.from({ length: ZERO_RUN_CODE - NODE_BYTES - 1 }, (_, i) => [toHex(zeroNode(i + 1).root), NODE_BYTES + 1 + i] as const))
 
 /** Returns the length of a node without its trailing zeros. */
-function bytesOf(node: Uint8Array): number {
+function trimmedLength(node: Uint8Array): number {
   let length = node.length
   while (length > 0 && node[length - 1] === 0) length--
   return length
@@ -42,11 +42,11 @@ function packNodes(nodes: readonly Uint8Array[]): Uint8Array {
   /** The length of the run of zero nodes that the last code represents. */
   let zeros = 0
   for (const node of nodes) {
-    const length = bytesOf(node)
+    const length = trimmedLength(node)
     if (length === 0) {
-      zeros = (zeros % MAX_ZEROS) + 1
+      zeros = (zeros % MAX_ZERO_RUN) + 1
       if (zeros === 1) end++
-      packed[end - 1] = ZEROS + zeros - 1
+      packed[end - 1] = ZERO_RUN_CODE + zeros - 1
       continue
     }
     zeros = 0
@@ -64,9 +64,9 @@ function unpackNodes(packed: Uint8Array): Uint8Array[] | null {
   const nodes: Uint8Array[] = []
   for (let at = 0; at < packed.length;) {
     const code = packed[at++]!
-    const count = code < ZEROS ? 1 : code - ZEROS + 1
+    const count = code < ZERO_RUN_CODE ? 1 : code - ZERO_RUN_CODE + 1
     if (nodes.length + count > MAX_WITNESS_LEAVES) return null
-    if (code >= ZEROS) for (let i = 0; i < count; i++) nodes.push(new Uint8Array(NODE_BYTES))
+    if (code >= ZERO_RUN_CODE) for (let i = 0; i < count; i++) nodes.push(new Uint8Array(NODE_BYTES))
     else if (code > NODE_BYTES) nodes.push(zeroNode(code - NODE_BYTES).root)
     else {
       const node = new Uint8Array(NODE_BYTES)

@@ -33,7 +33,7 @@ const register = (signer: Signer, number: number, nonce = number): Transaction =
 const contextOn = (state: WorldState, height: number) => ({ state: state.edit(), height, genesis, networkId })
 const codeOf = (transaction: Transaction, state: WorldState, height: number) => checkTransaction(contextOn(state, height), transaction)?.code ?? 'ok'
 
-function after(transactions: Transaction[], state: WorldState, height: number): WorldState {
+function stateAfter(transactions: Transaction[], state: WorldState, height: number): WorldState {
   const context = contextOn(state, height)
   for (const transaction of transactions) {
     expect(checkTransaction(context, transaction)).toBeNull()
@@ -43,7 +43,7 @@ function after(transactions: Transaction[], state: WorldState, height: number): 
 }
 
 /** Returns a state in which one owner fills the whole plot registry. */
-function fullOf(owner: Signer): WorldState {
+function fullRegistryOf(owner: Signer): WorldState {
   const edit = root.edit()
   for (let i = 0; i < MAX_PLOTS; i++) edit.appendPlot(plotOf(owner, i))
   return edit.finish()
@@ -52,9 +52,9 @@ function fullOf(owner: Signer): WorldState {
 describe('plot registry', () => {
   it('keeps only an owner\'s newest plots once it reaches the per-owner limit', () => {
     const many = Array.from({ length: MAX_PLOTS_PER_OWNER + 3 }, (_, i) => register(alice, i))
-    const state = many.reduce((parent, transaction, i) => after([transaction], parent, i + 1), after([register(bob, 0)], root, 1))
+    const state = many.reduce((parent, transaction, i) => stateAfter([transaction], parent, i + 1), stateAfter([register(bob, 0)], root, 1))
     expect(state.plots()).toHaveLength(1 + MAX_PLOTS_PER_OWNER)
-    expect(state.plotPlaces(alice.publicKey).map(place => state.plotAt(place).seed)).toEqual(
+    expect(state.plotPositions(alice.publicKey).map(position => state.plotAt(position).seed)).toEqual(
       Array.from({ length: MAX_PLOTS_PER_OWNER }, (_, i) => seedAt(i + 3))
     )
     expect(codeOf(register(alice, 18, 19), state, 20)).toBe('already-registered')
@@ -62,23 +62,23 @@ describe('plot registry', () => {
   })
 
   it('finds each owner\'s plots on every branch and after a restart', () => {
-    const [left, right] = [after([register(alice, 0), register(bob, 0)], root, 1), after([register(bob, 0), register(bob, 1), register(alice, 0)], root, 1)]
-    const placesOf = (state: WorldState) => [alice, bob, carol].map(({ publicKey }) => state.plotPlaces(publicKey))
+    const [left, right] = [stateAfter([register(alice, 0), register(bob, 0)], root, 1), stateAfter([register(bob, 0), register(bob, 1), register(alice, 0)], root, 1)]
+    const positionsOf = (state: WorldState) => [alice, bob, carol].map(({ publicKey }) => state.plotPositions(publicKey))
     for (let i = 0; i < 2; i++) {
-      expect(placesOf(left)).toEqual([[0], [1], []])
-      expect(placesOf(right)).toEqual([[2], [0, 1], []])
-      expect(placesOf(root)).toEqual([[], [], []])
+      expect(positionsOf(left)).toEqual([[0], [1], []])
+      expect(positionsOf(right)).toEqual([[2], [0, 1], []])
+      expect(positionsOf(root)).toEqual([[], [], []])
     }
-    expect(placesOf(WorldState.decode(right.encode(), new StateIndex()))).toEqual(placesOf(right))
+    expect(positionsOf(WorldState.decode(right.encode(), new StateIndex()))).toEqual(positionsOf(right))
   })
 
   it('evicts plots of departed or silent owners when it is full', () => {
-    const full = fullOf(bob)
+    const full = fullRegistryOf(bob)
     expect(codeOf(register(alice, 0), full, 10), 'the owner is still present').toBe('registry-full')
-    const silent = after([register(alice, 0)], full, 17)
+    const silent = stateAfter([register(alice, 0)], full, 17)
     expect(silent.plots()).toHaveLength(MAX_PLOTS)
-    expect(silent.plotPlaces(alice.publicKey)).toHaveLength(1)
-    expect(full.plotPlaces(alice.publicKey), 'the parent state is untouched').toEqual([])
+    expect(silent.plotPositions(alice.publicKey)).toHaveLength(1)
+    expect(full.plotPositions(alice.publicKey), 'the parent state is untouched').toEqual([])
     const edit = full.edit()
     edit.update(bob.publicKey, { status: AGENT_LEFT })
     expect(codeOf(register(alice, 0), edit.finish(), 10)).toBe('ok')

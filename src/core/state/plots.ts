@@ -1,5 +1,5 @@
 /** Indexes the plot registry by owner. */
-import { hexOf } from '../bytes'
+import { cachedHex } from '../bytes'
 import type { Plot } from '../schema'
 import type { MerkleNode } from '../ssz'
 import { visitChanges } from './changedPlaces'
@@ -19,32 +19,32 @@ export class PlotIndex {
   #node: MerkleNode | null = null
   /** The owner's public key, in hex, for each position. */
   readonly #owners: (string | null)[] = []
-  readonly #places = new Map<string, Set<number>>()
+  readonly #positions = new Map<string, Set<number>>()
 
   /**
    * @returns the owner's positions, in an order that may differ between nodes. The result is valid
    *   only until the next call.
    */
-  placesOf(owner: Uint8Array, { type, node }: PlotList): Iterable<number> {
-    visitChanges(type, this.#node, node, (place, _before, after) =>
-      this.#note(place, after === null ? null : hexOf(type.elementType.tree_toValue(after).owner))
+  positionsOf(owner: Uint8Array, { type, node }: PlotList): Iterable<number> {
+    visitChanges(type, this.#node, node, (position, _before, after) =>
+      this.#setOwner(position, after === null ? null : cachedHex(type.elementType.tree_toValue(after).owner))
     )
     this.#node = node
-    return this.#places.get(hexOf(owner)) ?? []
+    return this.#positions.get(cachedHex(owner)) ?? []
   }
 
-  #note(place: number, owner: string | null): void {
-    const former = this.#owners[place] ?? null
-    this.#owners[place] = owner
+  #setOwner(position: number, owner: string | null): void {
+    const former = this.#owners[position] ?? null
+    this.#owners[position] = owner
     if (former === owner) return
     if (former !== null) {
-      const left = this.#places.get(former)!
-      left.delete(place)
-      if (left.size === 0) this.#places.delete(former)
+      const remaining = this.#positions.get(former)!
+      remaining.delete(position)
+      if (remaining.size === 0) this.#positions.delete(former)
     }
     if (owner === null) return
-    const own = this.#places.get(owner)
-    if (own === undefined) this.#places.set(owner, new Set([place]))
-    else own.add(place)
+    const own = this.#positions.get(owner)
+    if (own === undefined) this.#positions.set(owner, new Set([position]))
+    else own.add(position)
   }
 }

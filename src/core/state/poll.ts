@@ -3,7 +3,7 @@
  * Only one poll is open at a time, and a new poll replaces a closed one.
  */
 import { PollAction, PollMemory } from '../schema'
-import { isText } from '../text'
+import { isValidText } from '../text'
 import type { CustomKind } from './customKind'
 
 /** Values of an action's `step` field: ask a question, or answer it. */
@@ -12,8 +12,8 @@ export const POLL_ANSWER = 2
 /** Number of blocks for which a poll stays open. */
 export const POLL_BLOCKS = 128
 /** Maximum lengths of a question and of an answer option, chosen to fit a phone screen. */
-const MAX_QUESTION = 140
-const MAX_OPTION = 40
+const MAX_QUESTION_CHARS = 140
+const MAX_OPTION_CHARS = 40
 
 function isOver({ askedAt, options }: PollMemory, height: number): boolean {
   return options.length === 0 || askedAt + POLL_BLOCKS < height
@@ -28,10 +28,10 @@ export const poll: CustomKind<PollMemory, PollAction> = {
   check(memory, action, { height }) {
     if (action.step === POLL_ASK) {
       if (!isOver(memory, height)) return 'another poll is still open'
-      if (!isText(action.question, MAX_QUESTION)) return `the question must be 1 to ${MAX_QUESTION} characters of text`
-      return action.options.length >= 2 && action.options.every(option => isText(option, MAX_OPTION))
+      if (!isValidText(action.question, MAX_QUESTION_CHARS)) return `the question must be 1 to ${MAX_QUESTION_CHARS} characters of text`
+      return action.options.length >= 2 && action.options.every(option => isValidText(option, MAX_OPTION_CHARS))
         ? null
-        : `a poll needs at least two answers of 1 to ${MAX_OPTION} characters each`
+        : `a poll needs at least two answers of 1 to ${MAX_OPTION_CHARS} characters each`
     }
     if (action.step !== POLL_ANSWER) return 'the poll action must be a question or an answer'
     if (isOver(memory, height)) return 'no poll is open'

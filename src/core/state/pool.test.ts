@@ -2,25 +2,25 @@ import { describe, expect, it } from 'vitest'
 import { createSpaceNetwork } from '../families/spacetime/testing/spaceNetwork'
 import { makeBlock, signerAt } from '../testing/network'
 import { Room, TERMS } from '../testing/room'
-import { answerOf, saysOf } from '../testing/shares'
+import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
 import { ALLIANCE_PURPOSES } from './alliances'
-import { partsOf } from './pool'
+import { rewardWeightsOf } from './pool'
 import { PAGE_RULES, SHARE_RULES } from './version'
 
 const RULES = { schemaVersion: SHARE_RULES, minCommittee: 1, heartbeatTtl: 1000 }
-const MAKING_BLOCKS = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
+const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
 describe('mining pool', () => {
   /**
    * Runs three founders that submit shares for `heights` blocks, with plots in the ratio 1 : 2 : 2.
    * The first two form a pool that shares the whole reward.
    */
-  function mined(heights, change = {}) {
+  function minePool(heights, change = {}) {
     const network = createSpaceNetwork([256, 512, 512], RULES)
     const room = new Room(3, { ...network.genesis, ...change })
     const id = () => room.state.view.social.alliances.getReadonly(0).toValue().id
-    room.say(room.alliance(0, [0, 1], { purpose: MAKING_BLOCKS, terms: { ...TERMS, durationBlocks: 10_000, rewardShare: 1000 } })).mine()
-    room.say(room.join(1, id())).mine()
+    room.submit(room.alliance(0, [0, 1], { purpose: BLOCK_PRODUCTION_PURPOSE, terms: { ...TERMS, durationBlocks: 10_000, rewardShare: 1000 } })).mine()
+    room.submit(room.join(1, id())).mine()
     const before = room.signers.map(({ publicKey }) => room.state.agent(publicKey).balance)
     const [made, earned] = [
       [0, 0, 0],
@@ -28,7 +28,7 @@ describe('mining pool', () => {
     ]
     for (let i = 0; i < heights; i++) {
       const { state } = room
-      for (const signer of room.signers) if (answerOf(state, signer).shares.length > 0) room.say(saysOf(room.network, state, signer))
+      for (const signer of room.signers) if (sharesPayloadOf(state, signer).shares.length > 0) room.submit(sharesTransactionOf(room.network, state, signer))
       room.mine()
       made[room.signers.findIndex(({ publicKey }) => Buffer.compare(publicKey, room.tip.header.proposer) === 0)]++
     }
@@ -40,7 +40,7 @@ describe('mining pool', () => {
     'divides each reward by proved space, regardless of which member proposed the block',
     { tags: 'slow' },
     () => {
-      const { room, made, earned } = mined(60)
+      const { room, made, earned } = minePool(60)
       const reward = Number(room.network.genesis.blockReward)
       expect(earned[2], 'an agent outside the pool keeps its whole reward').toBe(made[2] * reward)
       expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
@@ -54,17 +54,17 @@ describe('mining pool', () => {
     const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)
     const members = [0, 1, 2].map(i => signerAt(i).publicKey)
     const others = [1, 2].map(i => ({ member: signerAt(i).publicKey, weight: 1n }))
-    for (const purpose of ALLIANCE_PURPOSES.keys()) expect(partsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
+    for (const purpose of ALLIANCE_PURPOSES.keys()) expect(rewardWeightsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
   })
 
   it('lets a pool share the whole reward, but other alliances and pools under older rules only half', () => {
-    const refusal = (purpose, rewardShare, schemaVersion) => {
+    const rejectionOf = (purpose, rewardShare, schemaVersion) => {
       const room = new Room(2, { schemaVersion })
-      return room.refusal(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))
+      return room.rejectionCode(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))
     }
-    expect(refusal(MAKING_BLOCKS, 1000, SHARE_RULES)).toBeNull()
-    expect(refusal(MAKING_BLOCKS, 1001, SHARE_RULES)).toBe('bad-alliance')
-    expect(refusal(MAKING_BLOCKS, 501, PAGE_RULES)).toBe('bad-alliance')
-    expect(refusal(MAKING_BLOCKS + 1, 501, SHARE_RULES)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1000, SHARE_RULES)).toBeNull()
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1001, SHARE_RULES)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 501, PAGE_RULES)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE + 1, 501, SHARE_RULES)).toBe('bad-alliance')
   })
 })

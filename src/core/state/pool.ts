@@ -12,15 +12,15 @@ import { ledgerOf } from './provedSpace'
 import type { StateReader } from './worldState'
 
 /** Offers number their purposes from 1. */
-const MAKING_BLOCKS = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
+const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
 /**
  * Whether the alliance divides rewards by proved space.
  * @param knowsShares whether the current rules support shares
  */
-export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean => knowsShares && purpose === MAKING_BLOCKS
+export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean => knowsShares && purpose === BLOCK_PRODUCTION_PURPOSE
 
-export interface Part {
+export interface RewardWeight {
   readonly member: Uint8Array
   readonly weight: bigint
 }
@@ -29,11 +29,11 @@ export interface Part {
  * Returns each member's weight in the shared part of the proposer's reward. If the alliance is not
  * a pool, or no member has proved any space, all members except the proposer have equal weight.
  */
-export function partsOf(state: StateReader, offer: Pick<AllianceOffer, 'purpose' | 'members'>, maker: Uint8Array): Part[] {
+export function rewardWeightsOf(state: StateReader, offer: Pick<AllianceOffer, 'purpose' | 'members'>, proposer: Uint8Array): RewardWeight[] {
   if (isPool(offer, state.knowsShares)) {
     const space = new Map(ledgerOf(state).provers.map(prover => [prover.agent, prover.space]))
-    const parts = offer.members.map(member => ({ member, weight: BigInt(space.get(state.place(member) ?? -1) ?? 0) }))
-    if (parts.some(({ weight }) => weight > 0n)) return parts
+    const weights = offer.members.map(member => ({ member, weight: BigInt(space.get(state.positionOf(member) ?? -1) ?? 0) }))
+    if (weights.some(({ weight }) => weight > 0n)) return weights
   }
-  return offer.members.filter(member => !equalBytes(member, maker)).map(member => ({ member, weight: 1n }))
+  return offer.members.filter(member => !equalBytes(member, proposer)).map(member => ({ member, weight: 1n }))
 }

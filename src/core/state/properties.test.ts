@@ -21,13 +21,13 @@ const AGENTS = 5
  * A random action. `who` selects the agent, `what` selects the kind of transaction, and `a` and `b`
  * determine its parameters.
  */
-interface Deed {
+interface Action {
   who: number
   what: number
   a: number
   b: number
 }
-const deed: fc.Arbitrary<Deed> = fc.record({ who: fc.nat(AGENTS - 1), what: fc.nat(12), a: fc.nat(1000), b: fc.nat(1000) })
+const arbitraryAction: fc.Arbitrary<Action> = fc.record({ who: fc.nat(AGENTS - 1), what: fc.nat(12), a: fc.nat(1000), b: fc.nat(1000) })
 
 function memeIdAt(room: Room, number: number): Uint8Array {
   const memes = [...recentMemes(room.state)]
@@ -45,11 +45,11 @@ function conflictIdAt(room: Room, number: number): Uint8Array {
 }
 
 /** Builds the transaction for an action. The transaction may be invalid in the current state. */
-function transactionOf(room: Room, { who, what, a, b }: Deed): Transaction {
+function transactionOf(room: Room, { who, what, a, b }: Action): Transaction {
   const { networkId } = room.network
   const other = (who + 1 + (a % (AGENTS - 1))) % AGENTS
   const nonce = room.state.agent(room.key(who))!.nonce
-  const nothing = new Uint8Array(0)
+  const empty = new Uint8Array(0)
   switch (what) {
     case 0:
       return compose.transfer(networkId, room.signers[who]!, nonce, room.key(other), BigInt(a), BigInt(b % 3))
@@ -85,7 +85,7 @@ function transactionOf(room: Room, { who, what, a, b }: Deed): Transaction {
     case 11:
       return room.custom(who, poll.number, PollAction, {
         step: 1 + (b % 2),
-        question: b % 2 === 0 ? utf8('?!') : nothing,
+        question: b % 2 === 0 ? utf8('?!') : empty,
         options: b % 2 === 0 ? [utf8('y'), utf8('n')] : [],
         option: a % 2
       })
@@ -96,7 +96,7 @@ function transactionOf(room: Room, { who, what, a, b }: Deed): Transaction {
   }
 }
 
-function rootAnew(state: WorldState): Uint8Array {
+function recomputedRoot(state: WorldState): Uint8Array {
   const work = recomputeRoot(state)
   for (;;) {
     const step = work.next()
@@ -112,38 +112,38 @@ describe('random transaction histories', () => {
   it('checks without side effects, never modifies the parent state (S7) and conserves the supply (S6)', () => {
     const kinds = new Set<number>()
     fc.assert(
-      fc.property(fc.array(fc.array(deed, { maxLength: 6 }), { minLength: 4, maxLength: 14 }), days => {
+      fc.property(fc.array(fc.array(arbitraryAction, { maxLength: 6 }), { minLength: 4, maxLength: 14 }), blocks => {
         const room = new Room(AGENTS)
         const { genesis, networkId } = room.network
-        const whole = supplyOf(room.state)
-        for (const deeds of days) {
+        const initialSupply = supplyOf(room.state)
+        for (const actions of blocks) {
           const before = room.state
           const bytes = before.encode()
-          let said = false
-          for (const each of deeds) {
+          let submitted = false
+          for (const each of actions) {
             const transaction = transactionOf(room, each)
             const edit = before.edit()
             const context = { state: edit, height: room.next, genesis, networkId }
             const root = toHex(edit.preview().root)
-            const refusal = checkTransaction(context, transaction)
+            const rejection = checkTransaction(context, transaction)
             expect(toHex(edit.preview().root), 'a check must not write').toBe(root)
-            if (refusal === null) {
+            if (rejection === null) {
               applyTransaction(context, transaction)
               const after = edit.finish()
               expect(toHex(after.root)).not.toBe(toHex(before.root))
-              expect(toHex(rootAnew(after)), 'S4: the root recomputed from the records must match').toBe(toHex(after.root))
+              expect(toHex(recomputedRoot(after)), 'S4: the root recomputed from the records must match').toBe(toHex(after.root))
               // Submit one transaction per block, so that no transaction can invalidate another.
-              if (!said && room.refusal(transaction) === null) {
-                room.say(transaction)
-                said = true
+              if (!submitted && room.rejectionCode(transaction) === null) {
+                room.submit(transaction)
+                submitted = true
               }
               kinds.add(transaction.kind)
             }
-            expect(toHex(before.root)).toBe(toHex(rootAnew(before)))
+            expect(toHex(before.root)).toBe(toHex(recomputedRoot(before)))
           }
           room.mine()
           expect(before.encode(), 'S7: the parent state must be unchanged').toEqual(bytes)
-          expect(supplyOf(room.state), 'S6: the supply must be conserved').toBe(whole)
+          expect(supplyOf(room.state), 'S6: the supply must be conserved').toBe(initialSupply)
         }
       }),
       { numRuns: 12, seed: 4 }
@@ -156,9 +156,9 @@ describe('random transaction histories', () => {
 
 describe('Merkle proofs of state records', () => {
   const room = new Room(4)
-  room.say(room.meme(0, 'a proof of itself', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()
-  room.say(room.react(2, memeIdAt(room, 0), 1), room.social(3, 0, 1)).mine()
-  room.say(
+  room.submit(room.meme(0, 'a proof of itself', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()
+  room.submit(room.react(2, memeIdAt(room, 0), 1), room.social(3, 0, 1)).mine()
+  room.submit(
     room.conflict(
       0,
       CONFLICT_DIVERGENT,
@@ -170,12 +170,12 @@ describe('Merkle proofs of state records', () => {
       })()
     )
   )
-  room.say(room.leaveAlliance(2, allianceAt(room, 0)), room.social(1, 2, 3, 500n)).mine()
+  room.submit(room.leaveAlliance(2, allianceAt(room, 0)), room.social(1, 2, 3, 500n)).mine()
   const { state } = room
   const leaves: [string, (string | number)[]][] = [
     ['an agent', ['agents', 'records', 2]],
     ['an alliance', ['social', 'alliances', 0]],
-    ['a trust relation', ['social', 'relationships', state.place(room.key(0))!, 0]],
+    ['a trust relation', ['social', 'relationships', state.positionOf(room.key(0))!, 0]],
     ['a drama event', ['social', 'drama', 'events', 0]],
     ['the influence of a meme', ['social', 'memeInfluence', 0]],
     ['a meme', ['memes', 'records', 0]],
@@ -191,15 +191,15 @@ describe('Merkle proofs of state records', () => {
     const branch = branchOf(state.view.node, gindex)
     expect(branch).toHaveLength(depth)
     let node = state.view.node
-    for (const turn of gindex.toString(2).slice(1)) node = turn === '0' ? node.left : node.right
+    for (const direction of gindex.toString(2).slice(1)) node = direction === '0' ? node.left : node.right
     const leaf = node.root
     const root = toHex(state.root)
     expect(toHex(rootOfBranch(leaf, gindex, branch)!)).toBe(root)
     fc.assert(
       fc.property(fc.nat(depth), fc.nat(255), (at, bit) => {
         const flip = (bytes: Uint8Array) => bytes.map((byte, i) => (i === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte))
-        const bent = at === depth ? rootOfBranch(flip(leaf), gindex, branch) : rootOfBranch(leaf, gindex, branch.with(at, flip(branch[at]!)))
-        expect(bent === null ? null : toHex(bent)).not.toBe(root)
+        const corrupted = at === depth ? rootOfBranch(flip(leaf), gindex, branch) : rootOfBranch(leaf, gindex, branch.with(at, flip(branch[at]!)))
+        expect(corrupted === null ? null : toHex(corrupted)).not.toBe(root)
         const moved = rootOfBranch(leaf, gindex ^ (1n << BigInt(at % depth)), branch)
         expect(moved === null || toHex(moved) !== root || toHex(leaf) === toHex(branch[at % depth]!)).toBe(true)
       }),

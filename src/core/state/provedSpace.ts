@@ -11,12 +11,12 @@
  * that computes its plot instead of storing it has two block intervals to do so.
  */
 import { toHex } from '../bytes'
-import { decodeChecked, encode } from '../codec'
+import { decodeTrusted, encode } from '../codec'
 import type { Space } from '../consensus/validatorSet'
 import { MAX_BLOCK_SHARES, MAX_PROVERS } from '../limits'
 import { SpaceLedger } from '../schema'
 import { PAGE_PARTS } from '../space'
-import { keepUnder, keptUnder, reader } from './kept'
+import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './kept'
 import type { StateEdit, StateReader } from './worldState'
 
 /** The number of the custom record that holds the ledger. Custom transactions cannot address it. */
@@ -25,7 +25,7 @@ const LEDGER_NUMBER = 2
  * Expected number of shares per height. More shares make voting weights more accurate, but every
  * node must compute one plot page per share.
  */
-const WANTED_SHARES = 16
+const TARGET_SHARES = 16
 /**
  * Caps the difficulty so that proved space stays below 2^53 even after a long run of full blocks.
  * The cap corresponds to 9 TB of plots.
@@ -35,7 +35,7 @@ const MAX_DIFFICULTY = 2 ** 39
  * Proved space decays by a sixteenth at this interval, so the ledger holds about 124 blocks' worth
  * of shares.
  */
-const FADE_EVERY = 8
+const DECAY_INTERVAL_BLOCKS = 8
 /**
  * Shares needed, at the current difficulty, before proved space is used to scale scores. A new room
  * reaches this after about thirty blocks.
@@ -49,26 +49,26 @@ const SHARES_TO_MEASURE = 256
 const SHARES_TO_VOTE = 1024
 
 /** The initial ledger. It has the minimum difficulty, at which every plot page yields a share. */
-export const NO_SPACE: SpaceLedger = { difficulty: PAGE_PARTS, before: PAGE_PARTS, counted: 0, decides: 0, provers: [] }
+export const EMPTY_SPACE_LEDGER: SpaceLedger = { difficulty: PAGE_PARTS, before: PAGE_PARTS, counted: 0, decides: 0, provers: [] }
 
-const read = reader(LEDGER_NUMBER, kept => decodeChecked(SpaceLedger, kept))
+const read = cachedRecordReader(LEDGER_NUMBER, bytes => decodeTrusted(SpaceLedger, bytes))
 
-export const ledgerOf = (state: StateReader): SpaceLedger => read(state) ?? NO_SPACE
+export const ledgerOf = (state: StateReader): SpaceLedger => read(state) ?? EMPTY_SPACE_LEDGER
 
-const shownIn = (provers: SpaceLedger['provers']): number => provers.reduce((sum, { space }) => sum + space, 0)
+const totalProvedSpace = (provers: SpaceLedger['provers']): number => provers.reduce((sum, { space }) => sum + space, 0)
 
 /**
  * Estimates the plot pages of each agent, keyed by registry position. The total comes from the
  * difficulty, which adapts fastest, and is divided in proportion to recently proved space.
  */
-export function pagesIn({ difficulty, provers }: SpaceLedger): ReadonlyMap<number, number> {
-  const all = BigInt(WANTED_SHARES * difficulty)
-  const shown = BigInt(PAGE_PARTS) * BigInt(shownIn(provers))
-  return new Map(provers.map(({ agent, space }) => [agent, Number((2n * BigInt(space) * all + shown) / (2n * shown))]))
+export function pagesByAgent({ difficulty, provers }: SpaceLedger): ReadonlyMap<number, number> {
+  const all = BigInt(TARGET_SHARES * difficulty)
+  const scaledTotal = BigInt(PAGE_PARTS) * BigInt(totalProvedSpace(provers))
+  return new Map(provers.map(({ agent, space }) => [agent, Number((2n * BigInt(space) * all + scaledTotal) / (2n * scaledTotal))]))
 }
 
-const byKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<string, number> =>
-  new Map([...pagesIn(ledger)].map(([agent, count]) => [toHex(state.agentAt(agent).publicKey), count]))
+const pagesByPublicKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<string, number> =>
+  new Map([...pagesByAgent(ledger)].map(([agent, count]) => [toHex(state.agentAt(agent).publicKey), count]))
 
 /**
  * Returns the plot pages that each agent has recently proved, keyed by public key in hex, or null
@@ -76,14 +76,14 @@ const byKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<string, num
  */
 export function provedPages(state: StateReader): ReadonlyMap<string, number> | null {
   const ledger = ledgerOf(state)
-  return shownIn(ledger.provers) < SHARES_TO_MEASURE * ledger.difficulty ? null : byKey(state, ledger)
+  return totalProvedSpace(ledger.provers) < SHARES_TO_MEASURE * ledger.difficulty ? null : pagesByPublicKey(state, ledger)
 }
 
 /** Returns the space that determines voting weights when membership is by space. */
 export function spaceOf(state: StateReader): Space {
   if (!state.knowsShares) return state.plots()
   const ledger = ledgerOf(state)
-  return { proved: ledger.decides === 0 ? null : byKey(state, ledger) }
+  return { proved: ledger.decides === 0 ? null : pagesByPublicKey(state, ledger) }
 }
 
 /**
@@ -98,26 +98,26 @@ export function withShares(ledger: SpaceLedger, agent: number, height: number, f
   const counted = ledger.counted + found
   if (others.length < MAX_PROVERS) return { ...ledger, counted, provers: [...others, prover] }
   // The ledger is full, so drop the prover with the least space, which may be the new one.
-  const faintest = others.reduce((least, other) => (other.space < least.space ? other : least))
-  return { ...ledger, counted, provers: faintest.space < prover.space ? [...others.filter(other => other !== faintest), prover] : others }
+  const weakest = others.reduce((smallest, other) => (other.space < smallest.space ? other : smallest))
+  return { ...ledger, counted, provers: weakest.space < prover.space ? [...others.filter(other => other !== weakest), prover] : others }
 }
 
 /**
  * Returns the ledger at the end of a block, with the difficulty adjusted and proved space decayed.
  */
-export function afterBlock({ difficulty, counted, decides, provers }: SpaceLedger, height: number): SpaceLedger {
+export function ledgerAfterBlock({ difficulty, counted, decides, provers }: SpaceLedger, height: number): SpaceLedger {
   // The target number of shares leaves the difficulty unchanged. A block without shares lowers it
   // by 1/16, and a full block raises it by 7/16.
-  const wanted = Math.floor((difficulty * (PAGE_PARTS - WANTED_SHARES + counted)) / PAGE_PARTS)
-  const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, wanted))
-  const left =
-    height % FADE_EVERY === 0 ? provers.map(prover => ({ ...prover, space: Math.floor((prover.space * 15) / 16) })).filter(({ space }) => space > 0) : provers
-  return { difficulty: next, before: difficulty, counted: 0, decides: decides === 1 || shownIn(left) >= SHARES_TO_VOTE * next ? 1 : 0, provers: left }
+  const adjusted = Math.floor((difficulty * (PAGE_PARTS - TARGET_SHARES + counted)) / PAGE_PARTS)
+  const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, adjusted))
+  const remaining =
+    height % DECAY_INTERVAL_BLOCKS === 0 ? provers.map(prover => ({ ...prover, space: Math.floor((prover.space * 15) / 16) })).filter(({ space }) => space > 0) : provers
+  return { difficulty: next, before: difficulty, counted: 0, decides: decides === 1 || totalProvedSpace(remaining) >= SHARES_TO_VOTE * next ? 1 : 0, provers: remaining }
 }
 
-const write = (edit: StateEdit, ledger: SpaceLedger): void => keepUnder(edit, LEDGER_NUMBER, encode(SpaceLedger, ledger))
+const write = (edit: StateEdit, ledger: SpaceLedger): void => writeCustomRecord(edit, LEDGER_NUMBER, encode(SpaceLedger, ledger))
 
-export function noteShares(edit: StateEdit, ...shares: [agent: number, height: number, found: number, difficulty: number]): void {
+export function recordShares(edit: StateEdit, ...shares: [agent: number, height: number, found: number, difficulty: number]): void {
   write(edit, withShares(ledgerOf(edit), ...shares))
 }
 
@@ -126,8 +126,8 @@ export function noteShares(edit: StateEdit, ...shares: [agent: number, height: n
  * recorded.
  */
 export function settleSpace(edit: StateEdit, height: number): void {
-  if (edit.knowsShares && keptUnder(edit, LEDGER_NUMBER) !== null) write(edit, afterBlock(ledgerOf(edit), height))
+  if (edit.knowsShares && readCustomRecord(edit, LEDGER_NUMBER) !== null) write(edit, ledgerAfterBlock(ledgerOf(edit), height))
 }
 
 /** Whether the current block can accept this many more shares. */
-export const hasRoomForShares = (state: StateReader, shares: number): boolean => ledgerOf(state).counted + shares <= MAX_BLOCK_SHARES
+export const hasShareCapacity = (state: StateReader, shares: number): boolean => ledgerOf(state).counted + shares <= MAX_BLOCK_SHARES

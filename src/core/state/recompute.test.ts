@@ -19,8 +19,8 @@ describe('recomputeRoot', () => {
   it('matches both the incrementally hashed root and the root of the plain encoding', () => {
     const room = new Room(40)
     expect(toHex(run(room.state).root)).toBe(toHex(room.state.root))
-    room.say(room.meme(0, 'one two', { tags: [utf8('a')], targets: [room.key(3)] }), room.alliance(1, [1, 2, 3]), room.social(4, 5, 1)).mine()
-    room.say(room.react(6, memeId(1, utf8('one two')), 3)).mine()
+    room.submit(room.meme(0, 'one two', { tags: [utf8('a')], targets: [room.key(3)] }), room.alliance(1, [1, 2, 3]), room.social(4, 5, 1)).mine()
+    room.submit(room.react(6, memeId(1, utf8('one two')), 3)).mine()
     const { root, steps } = run(room.state)
     expect(toHex(root)).toBe(toHex(room.state.root))
     expect(toHex(State.hashTreeRoot(State.deserialize(room.state.encode())))).toBe(toHex(root))
@@ -29,13 +29,13 @@ describe('recomputeRoot', () => {
 
   it('detects a record that does not match its cached hash', () => {
     const { state } = new Room(4)
-    const bent = WorldState.decode(state.encode(), new StateIndex())
-    const expected = toHex(bent.root)
+    const corrupted = WorldState.decode(state.encode(), new StateIndex())
+    const expected = toHex(corrupted.root)
     // Simulate memory corruption or a bug in the tree: the record changes but its cached hash does
     // not.
-    const { value } = bent.view.agents.records.getReadonly(2).node as unknown as { value: { balance: bigint } }
+    const { value } = corrupted.view.agents.records.getReadonly(2).node as unknown as { value: { balance: bigint } }
     value.balance += 1n
-    expect(toHex(bent.root)).toBe(expected)
-    expect(toHex(run(bent).root)).not.toBe(expected)
+    expect(toHex(corrupted.root)).toBe(expected)
+    expect(toHex(run(corrupted).root)).not.toBe(expected)
   })
 })

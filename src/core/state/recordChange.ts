@@ -2,16 +2,16 @@
 import { AgentRecord } from '../schema'
 import type { MerkleNode } from '../ssz'
 
-export type Change = Partial<Omit<AgentRecord, 'publicKey' | 'id' | 'next'>>
+export type AgentChange = Partial<Omit<AgentRecord, 'publicKey' | 'id' | 'next'>>
 
-interface Changed {
-  readonly change: Change
+interface ChangedAgent {
+  readonly change: AgentChange
   readonly record: AgentRecord
   readonly node: MerkleNode
 }
 
-const isSame = (a: Change, b: Change): boolean => {
-  const keys = Object.keys(a) as (keyof Change)[]
+const isSame = (a: AgentChange, b: AgentChange): boolean => {
+  const keys = Object.keys(a) as (keyof AgentChange)[]
   return keys.length === Object.keys(b).length && keys.every(key => a[key] === b[key])
 }
 
@@ -19,11 +19,11 @@ const isSame = (a: Change, b: Change): boolean => {
  * The last change applied to each record. Competing blocks at one height give most agents the same
  * payment, so they can share the new record's root, which costs about thirty hashes.
  */
-const lastChange = new WeakMap<AgentRecord, Changed>()
+const lastChange = new WeakMap<AgentRecord, ChangedAgent>()
 
-export function changed(before: AgentRecord, change: Change): Changed {
-  const known = lastChange.get(before)
-  if (known !== undefined && isSame(known.change, change)) return known
+export function applyAgentChange(before: AgentRecord, change: AgentChange): ChangedAgent {
+  const cached = lastChange.get(before)
+  if (cached !== undefined && isSame(cached.change, change)) return cached
   const record = { ...before, ...change }
   const next = { change, record, node: AgentRecord.toViewDU(record).node }
   lastChange.set(before, next)

@@ -85,11 +85,11 @@ export const STATE_ERRORS = [
 ] as const
 export type StateError = (typeof STATE_ERRORS)[number]
 
-export interface Refusal extends Failure {
+export interface Rejection extends Failure {
   readonly code: StateError
 }
 
-export function refuse(code: StateError, detail = ''): Refusal {
+export function reject(code: StateError, detail = ''): Rejection {
   return { ok: false, code, detail }
 }
 
@@ -108,14 +108,14 @@ export interface Rule<P> {
   /** The payload's schema, or null if the payload must be empty. */
   readonly payload: Schema<P> | null
   /** Runs the checks that depend only on the payload and not on the state. */
-  shape?(payload: P): Refusal | null
+  shape?(payload: P): Rejection | null
   /** Returns the signatures inside the payload that must be verified. */
   signatures?(payload: P, networkId: Uint8Array): SignatureCheck[]
   /**
    * Checks the transaction against the state without changing it. `sender` is null only if the key
    * is not registered.
    */
-  check(context: TransactionContext, transaction: Transaction, payload: P, sender: AgentRecord | null): Refusal | null
+  check(context: TransactionContext, transaction: Transaction, payload: P, sender: AgentRecord | null): Rejection | null
   apply(context: TransactionContext, transaction: Transaction, payload: P): void
 }
 

@@ -4,7 +4,7 @@ import { executeBlock } from '../chain/execute'
 import { encode } from '../codec'
 import { MEMBERSHIP_SPACE } from '../consensus/validatorSet'
 import { verifyZip215 } from '../crypto/ed25519'
-import { createPlot, sharesIn } from '../families/spacetime/plot'
+import { createPlot, findShares } from '../families/spacetime/plot'
 import { createSpaceNetwork } from '../families/spacetime/testing/spaceNetwork'
 import { MAX_PROVERS } from '../limits'
 import { challengeOf } from '../pages/question'
@@ -14,8 +14,8 @@ import { signTransaction } from '../signing'
 import { PAGE_FUNCTION } from '../space'
 import { compose, makeBlock, signerAt } from '../testing/network'
 import type { TestNetwork } from '../testing/network'
-import { answerOf, saysOf } from '../testing/shares'
-import { afterBlock, ledgerOf, NO_SPACE, pagesIn, withShares } from './provedSpace'
+import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
+import { ledgerAfterBlock, ledgerOf, EMPTY_SPACE_LEDGER, pagesByAgent, withShares } from './provedSpace'
 import { checkTransaction, TX_PLOT } from './transactions'
 import { PAGE_RULES, SHARE_RULES } from './version'
 import { checkWitness, makeWitness } from './witness'
@@ -26,68 +26,68 @@ const RULES = { schemaVersion: SHARE_RULES, membership: MEMBERSHIP_SPACE, minCom
 /** Creates a network of three plot owners, the last of which has half of the space. */
 const roomOf = (rules = RULES) => createSpaceNetwork([256, 256, 512], rules)
 
-function next(network, parent, transactions) {
+function nextBlock(network, parent, transactions) {
   const made = makeBlock(network, parent, { transactions })
   const result = executeBlock(network.rules, parent.state, parent.hashBytes, made.header, made.transactions)
   expect(result.ok, 'another node must reach the same state').toBe(true)
   return made
 }
 
-const refusalOf = (network: TestNetwork, state: WorldState, transaction: Transaction) =>
+const resultCode = (network: TestNetwork, state: WorldState, transaction: Transaction) =>
   checkTransaction({ state: state.edit(), height: state.height + 1, genesis: network.genesis, networkId: network.networkId }, transaction)?.code ?? 'ok'
 
 describe('share transactions', () => {
   const network = roomOf()
   const { final } = network.tree
-  const right = answerOf(final.state, network.signers[0])
-  const codeOf = (payload, who = 0) => refusalOf(network, final.state, saysOf(network, final.state, network.signers[who], payload))
+  const validAnswer = sharesPayloadOf(final.state, network.signers[0])
+  const codeOf = (payload, who = 0) => resultCode(network, final.state, sharesTransactionOf(network, final.state, network.signers[who], payload))
 
   it('accepts valid shares and rejects shares that the sender\'s plots cannot produce', () => {
-    expect(codeOf(right)).toBe('ok')
-    expect(codeOf(right, 1), 'a plot of another owner').toBe('bad-share')
-    expect(codeOf({ ...right, shares: [{ plot: 9, page: 0 }] }), 'no such plot').toBe('bad-share')
-    expect(codeOf({ ...right, shares: [{ plot: 0, page: 32 }] }), 'a page past the end of the plot').toBe('bad-share')
-    expect(codeOf({ ...right, shares: [right.shares[0], right.shares[0]] }), 'a duplicate share').toBe('bad-share')
-    expect(codeOf({ ...right, shares: [] })).toBe('bad-share')
+    expect(codeOf(validAnswer)).toBe('ok')
+    expect(codeOf(validAnswer, 1), 'a plot of another owner').toBe('bad-share')
+    expect(codeOf({ ...validAnswer, shares: [{ plot: 9, page: 0 }] }), 'no such plot').toBe('bad-share')
+    expect(codeOf({ ...validAnswer, shares: [{ plot: 0, page: 32 }] }), 'a page past the end of the plot').toBe('bad-share')
+    expect(codeOf({ ...validAnswer, shares: [validAnswer.shares[0], validAnswer.shares[0]] }), 'a duplicate share').toBe('bad-share')
+    expect(codeOf({ ...validAnswer, shares: [] })).toBe('bad-share')
   })
 
   it('includes shares for the wrong height or branch in a block without counting them', () => {
     for (const payload of [
-      { ...right, height: 9 },
-      { ...right, height: 0 },
-      { ...right, seed: new Uint8Array(8) }
+      { ...validAnswer, height: 9 },
+      { ...validAnswer, height: 0 },
+      { ...validAnswer, seed: new Uint8Array(8) }
     ]) {
       expect(codeOf(payload)).toBe('ok')
-      expect(ledgerOf(next(network, final, [saysOf(network, final.state, network.signers[0], payload)]).state).provers).toEqual([])
+      expect(ledgerOf(nextBlock(network, final, [sharesTransactionOf(network, final.state, network.signers[0], payload)]).state).provers).toEqual([])
     }
   })
 
   it('finds fewer shares at a higher difficulty', () => {
     const plot = createPlot(network.signers[0].publicKey, final.state.plots()[0].seed, 256, PAGE_FUNCTION)
-    const found = [256, 512, 2560].map(difficulty => sharesIn(plot, challengeOf(final.state.chain.seed, 2, 0), difficulty).length)
+    const found = [256, 512, 2560].map(difficulty => findShares(plot, challengeOf(final.state.chain.seed, 2, 0), difficulty).length)
     expect(found[0]).toBe(32)
     expect(found[1]).toBeLessThan(28)
     expect(found[2]).toBeLessThan(found[1])
   })
 
   it('counts an answer once, in either of the two blocks that may contain it', () => {
-    const transaction = saysOf(network, final.state, network.signers[0], right)
-    const first = next(network, final, [transaction])
+    const transaction = sharesTransactionOf(network, final.state, network.signers[0], validAnswer)
+    const first = nextBlock(network, final, [transaction])
     const [{ agent, last, space }] = ledgerOf(first.state).provers
-    expect([agent, last, space]).toEqual([0, 2, right.shares.length * 256])
-    const again = next(network, first, [saysOf(network, first.state, network.signers[0], right)])
+    expect([agent, last, space]).toEqual([0, 2, validAnswer.shares.length * 256])
+    const again = nextBlock(network, first, [sharesTransactionOf(network, first.state, network.signers[0], validAnswer)])
     expect(ledgerOf(again.state).provers[0].space).toBe(space)
-    const inTheSecond = next(network, next(network, final, []), [transaction])
+    const inTheSecond = nextBlock(network, nextBlock(network, final, []), [transaction])
     expect(ledgerOf(inTheSecond.state).provers[0].space).toBe(space)
   })
 
   it('limits the shares per block and accepts the remaining ones in the next block', () => {
     const crowd = createSpaceNetwork([512, 512, 512, 512], RULES)
     const { state } = crowd.tree.final
-    const all = crowd.signers.map((_, who) => saysOf(crowd, state, crowd.signers[who]))
-    const first = next(crowd, crowd.tree.final, all)
+    const all = crowd.signers.map((_, who) => sharesTransactionOf(crowd, state, crowd.signers[who]))
+    const first = nextBlock(crowd, crowd.tree.final, all)
     expect(first.transactions).toEqual(all.slice(0, 3))
-    const second = next(crowd, first, all.slice(3))
+    const second = nextBlock(crowd, first, all.slice(3))
     expect(ledgerOf(second.state).provers.map(({ agent, last }) => [agent, last])).toEqual([0, 1, 2, 3].map(agent => [agent, 2]))
   })
 
@@ -95,10 +95,10 @@ describe('share transactions', () => {
     let tip = final
     for (let height = 1; height <= 4; height++) {
       const parent = tip
-      tip = next(
+      tip = nextBlock(
         network,
         parent,
-        network.signers.map(signer => saysOf(network, parent.state, signer))
+        network.signers.map(signer => sharesTransactionOf(network, parent.state, signer))
       )
       const block = { header: tip.header, signature: tip.signature, transactions: tip.transactions }
       const made = makeWitness(network.rules, parent.state, block)
@@ -112,7 +112,7 @@ describe('share transactions', () => {
   it('rejects shares in a network with older rules', () => {
     const old = roomOf({ ...RULES, schemaVersion: PAGE_RULES })
     const state = old.tree.final.state
-    expect(refusalOf(old, state, saysOf(old, state, old.signers[0]))).toBe('unknown-transaction')
+    expect(resultCode(old, state, sharesTransactionOf(old, state, old.signers[0]))).toBe('unknown-transaction')
   })
 })
 
@@ -122,7 +122,7 @@ describe('voting weight by proved space', () => {
     { tags: 'slow' },
     () => {
       const network = roomOf()
-      const liar = signerAt(40)
+      const adversary = signerAt(40)
       let tip = network.tree.final
       const weights = () => network.signers.map(({ publicKey }) => tip.state.sets.at(-1).weights.get(toHex(publicKey)) ?? 0)
       const claim = { seed: new Uint8Array(32), leaves: 1 << 21, leafFunction: PAGE_FUNCTION, root: new Uint8Array(32) }
@@ -130,23 +130,23 @@ describe('voting weight by proved space', () => {
       for (let height = 1; height <= 200; height++) {
         const { state } = tip
         const shown = network.signers
-          .map(signer => [signer, answerOf(state, signer)])
-          .map(([signer, payload]) => (payload.shares.length > 0 ? saysOf(network, state, signer, payload) : null))
-        const lies =
+          .map(signer => [signer, sharesPayloadOf(state, signer)])
+          .map(([signer, payload]) => (payload.shares.length > 0 ? sharesTransactionOf(network, state, signer, payload) : null))
+        const falseClaims =
           height === 1
             ? [
-                compose.register(network.networkId, liar, 'Liar'),
-                signTransaction(network.networkId, { kind: TX_PLOT, sender: liar.publicKey, nonce: 1, fee: 0n, payload: plotting }, liar)
+                compose.register(network.networkId, adversary, 'Liar'),
+                signTransaction(network.networkId, { kind: TX_PLOT, sender: adversary.publicKey, nonce: 1, fee: 0n, payload: plotting }, adversary)
               ]
             : []
-        tip = next(network, tip, [...shown.filter(each => each !== null), ...lies])
+        tip = nextBlock(network, tip, [...shown.filter(each => each !== null), ...falseClaims])
         if (height === 40) expect(weights()).toEqual([1, 1, 1])
       }
       const [first, second, third] = weights()
       // The plots have 32, 32 and 64 pages.
       expect(third / (first + second + third)).toBeCloseTo(1 / 2, 1)
       expect(first / (first + second + third)).toBeCloseTo(1 / 4, 1)
-      expect(tip.state.sets.at(-1).weights.has(toHex(liar.publicKey))).toBe(false)
+      expect(tip.state.sets.at(-1).weights.has(toHex(adversary.publicKey))).toBe(false)
     },
     60_000
   )
@@ -155,10 +155,10 @@ describe('voting weight by proved space', () => {
    * Simulates the ledger for `blocks` blocks with Poisson-distributed shares.
    * @returns the largest fraction of the votes that the first owner ever had
    */
-  function greatestPart(parts: number[], blocks: number, random: () => number): number {
+  function maxVoteFraction(parts: number[], blocks: number, random: () => number): number {
     const pages = 1 << 18
     const sum = parts.reduce((a, b) => a + b)
-    let [ledger, greatest] = [NO_SPACE, 0]
+    let [ledger, greatest] = [EMPTY_SPACE_LEDGER, 0]
     for (let height = 1; height <= blocks; height++) {
       const { difficulty } = ledger
       parts.forEach((part, agent) => {
@@ -166,8 +166,8 @@ describe('voting weight by proved space', () => {
         const found = Math.min(40, expected > 60 ? 40 : poisson(expected, random))
         if (found > 0 && ledger.counted + found <= 128) ledger = withShares(ledger, agent, height, found, difficulty)
       })
-      ledger = afterBlock(ledger, height)
-      const shown = pagesIn(ledger)
+      ledger = ledgerAfterBlock(ledger, height)
+      const shown = pagesByAgent(ledger)
       if (ledger.decides === 1) greatest = Math.max(greatest, (shown.get(0) ?? 0) / [...shown.values()].reduce((a, b) => a + b))
     }
     return greatest
@@ -178,7 +178,7 @@ describe('voting weight by proved space', () => {
     return count
   }
   /** Returns a deterministic random number generator. */
-  const numbersFrom = (seed: number) => {
+  const seededRandom = (seed: number) => {
     let state = seed
     return () => {
       state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
@@ -187,13 +187,13 @@ describe('voting weight by proved space', () => {
   }
 
   it('keeps the peak voting weight of an owner with a quarter of the space between 24 % and a third in 100 runs', () => {
-    const parts = Array.from({ length: 100 }, (_, seed) => greatestPart([1, 1, 1, 1], 300, numbersFrom(seed)))
+    const parts = Array.from({ length: 100 }, (_, seed) => maxVoteFraction([1, 1, 1, 1], 300, seededRandom(seed)))
     expect(Math.max(...parts)).toBeLessThan(1 / 3)
     expect(Math.min(...parts)).toBeGreaterThan(0.24)
   })
 
   it('tracks at most MAX_PROVERS owners and evicts the one with the least space', () => {
-    let ledger = NO_SPACE
+    let ledger = EMPTY_SPACE_LEDGER
     for (let agent = 0; agent < MAX_PROVERS; agent++) ledger = withShares(ledger, agent, 5, 1 + agent, 256)
     const full = withShares(ledger, 999, 5, 2, 256)
     expect(full.provers).toHaveLength(MAX_PROVERS)
@@ -203,10 +203,10 @@ describe('voting weight by proved space', () => {
   })
 
   it('halves proved space about every ninety blocks when no new shares arrive', () => {
-    let ledger = { ...NO_SPACE, decides: 1, provers: [{ agent: 1, last: 1, space: 1e9 }] }
-    for (let height = 1; height <= 88; height++) ledger = afterBlock(ledger, height)
+    let ledger = { ...EMPTY_SPACE_LEDGER, decides: 1, provers: [{ agent: 1, last: 1, space: 1e9 }] }
+    for (let height = 1; height <= 88; height++) ledger = ledgerAfterBlock(ledger, height)
     expect(ledger.provers[0].space / 1e9).toBeCloseTo(0.49, 2)
-    for (let height = 89; height <= 4000; height++) ledger = afterBlock(ledger, height)
+    for (let height = 89; height <= 4000; height++) ledger = ledgerAfterBlock(ledger, height)
     expect(ledger.provers[0]?.space ?? 0).toBeLessThan(20)
   })
 })

@@ -8,7 +8,7 @@ import { createSpaceNetwork } from '../families/spacetime/testing/spaceNetwork'
 import { plotPage } from '../pages/pages'
 import { SharesPayload, Transaction } from '../schema'
 import { makeBlock } from '../testing/network'
-import { answerOf, saysOf } from '../testing/shares'
+import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
 import { ledgerOf } from './provedSpace'
 import { SHARE_RULES } from './version'
 
@@ -27,19 +27,19 @@ interface Vectors {
 
 const network = createSpaceNetwork([256, 256, 512], { schemaVersion: SHARE_RULES, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
 
-function made(): Vectors {
+function buildVectors(): Vectors {
   let tip = network.tree.final
   const blocks = Array.from({ length: HEIGHTS }, () => {
     const state = tip.state!
-    const said = network.signers.filter(signer => answerOf(state, signer).shares.length > 0).map(signer => saysOf(network, state, signer))
-    tip = makeBlock(network, tip, { transactions: said })
+    const submitted = network.signers.filter(signer => sharesPayloadOf(state, signer).shares.length > 0).map(signer => sharesTransactionOf(network, state, signer))
+    tip = makeBlock(network, tip, { transactions: submitted })
     const transactions = tip.transactions!.map(transaction => toHex(encode(Transaction, transaction)))
     return { height: tip.height, seed: toHex(state.chain.seed), transactions, stateRoot: toHex(tip.header.stateRoot), ledger: ledgerOf(tip.state!) }
   })
   return { networkId: toHex(network.networkId), blocks }
 }
 
-const fresh = `${JSON.stringify(made(), null, 1)}\n`
+const fresh = `${JSON.stringify(buildVectors(), null, 1)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 const { blocks } = JSON.parse(stored) as Vectors
@@ -51,24 +51,24 @@ it('reproduces the stored share vectors byte for byte', () => {
 it('confirms with an independent SHA-256 and bigint arithmetic that each share meets its target', () => {
   const sha = (...parts: Uint8Array[]) => createHash('sha256').update(Buffer.concat(parts)).digest()
   const tagged = (tag: string, ...parts: Uint8Array[]) => sha(Uint8Array.of(tag.length), Buffer.from(tag), ...parts)
-  let looked = 0
+  let checked = 0
   for (const [i, { height, seed, transactions }] of blocks.entries()) {
     const difficulty = BigInt(blocks[i - 1]?.ledger.difficulty ?? 256)
     for (const hex of transactions) {
       const { payload, sender } = Transaction.deserialize(Buffer.from(hex, 'hex'))
-      const said = decode(SharesPayload, payload)
-      expect(said.ok && said.value.height).toBe(height + 1)
-      if (!said.ok) continue
+      const decoded = decode(SharesPayload, payload)
+      expect(decoded.ok && decoded.value.height).toBe(height + 1)
+      if (!decoded.ok) continue
       const challenge = tagged('challenge', Buffer.from(seed, 'hex'), u32le(height + 1), u32le(0))
-      for (const { plot: place, page } of said.value.shares) {
-        const plot = network.tree.final.state!.plots()[place]!
+      for (const { plot: position, page } of decoded.value.shares) {
+        const plot = network.tree.final.state!.plots()[position]!
         expect(toHex(plot.owner)).toBe(toHex(sender))
         const column = tagged('plot-column', challenge, plot.root)[0]! % 8
         const score = BigInt(`0x${sha(challenge, plotPage(plot.owner, plot.seed, page).subarray(32 * column, 32 * column + 32)).toString('hex')}`)
         expect((score >> 208n) * difficulty < 2n ** 56n).toBe(true)
-        looked++
+        checked++
       }
     }
   }
-  expect(looked).toBeGreaterThan(500)
+  expect(checked).toBeGreaterThan(500)
 })

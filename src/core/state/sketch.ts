@@ -15,7 +15,7 @@ const SKETCH_SIZE = SKETCH_BYTES / 4
  * A permutation of 32-bit integers that separates similar inputs (the finaliser of Appleby's
  * MurmurHash3).
  */
-function scatter(value: number): number {
+function mix32(value: number): number {
   let mixed = value
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
@@ -30,7 +30,7 @@ export function sketchOf(content: Uint8Array): Uint8Array {
   const bytes = content.length >= SHINGLE_BYTES ? content : Uint8Array.from({ length: SHINGLE_BYTES }, (_, i) => content[i] ?? 0)
   const hashes = new Set<number>()
   for (let start = 0; start + SHINGLE_BYTES <= bytes.length; start++)
-    hashes.add(scatter(bytes[start]! | (bytes[start + 1]! << 8) | (bytes[start + 2]! << 16) | (bytes[start + 3]! << 24)))
+    hashes.add(mix32(bytes[start]! | (bytes[start + 1]! << 8) | (bytes[start + 2]! << 16) | (bytes[start + 3]! << 24)))
   const smallest = Uint32Array.from(hashes).sort().slice(0, SKETCH_SIZE)
   const sketch = new Uint8Array(smallest.length * 4)
   const view = new DataView(sketch.buffer)
@@ -38,7 +38,7 @@ export function sketchOf(content: Uint8Array): Uint8Array {
   return sketch
 }
 
-function numbersOf(sketch: Uint8Array): number[] {
+function hashesOf(sketch: Uint8Array): number[] {
   const view = new DataView(sketch.buffer, sketch.byteOffset, sketch.byteLength)
   return Array.from({ length: sketch.length / 4 }, (_, i) => view.getUint32(4 * i, true))
 }
@@ -48,8 +48,8 @@ function numbersOf(sketch: Uint8Array): number[] {
  * no hash.
  */
 export function overlap(one: Uint8Array, other: Uint8Array): number {
-  const a = numbersOf(one)
-  const b = numbersOf(other)
+  const a = hashesOf(one)
+  const b = hashesOf(other)
   let [i, j, seen, common] = [0, 0, 0, 0]
   while (seen < SKETCH_SIZE && (i < a.length || j < b.length)) {
     const left = a[i] ?? Infinity

@@ -37,7 +37,7 @@ const codeOf = (transaction: Transaction, state: WorldState = root.state!, chang
   checkTransaction(contextOn(state, change), transaction)?.code ?? 'ok'
 
 /** Returns the state after these transactions, and asserts that each of them is valid. */
-function after(transactions: Transaction[], state: WorldState = root.state!): WorldState {
+function stateAfter(transactions: Transaction[], state: WorldState = root.state!): WorldState {
   const context = contextOn(state)
   for (const transaction of transactions) {
     expect(checkTransaction(context, transaction)).toBeNull()
@@ -51,10 +51,10 @@ const UNSET = { personality: 0, traitsHash: new Uint8Array(32) }
 /**
  * The byte offset of the treasury in an encoded state. It follows the offsets of the four subtrees.
  */
-const TREASURY_AT = 16
+const TREASURY_OFFSET = 16
 const supplyOf = (state: WorldState) => state.agents().reduce((sum, agent) => sum + agent.balance, state.treasury)
 
-function twins(net: TestNetwork, parent: BlockEntry, rank = 0): [BlockEntry, BlockEntry] {
+function equivocatingBlocks(net: TestNetwork, parent: BlockEntry, rank = 0): [BlockEntry, BlockEntry] {
   const made = [makeBlock(net, parent, { rank }), makeBlock(net, parent, { rank, timestamp: parent.state!.timestamp + 2 * net.genesis.config.blockIntervalMs })]
   return made.sort((a, b) => compareBytes(a.hashBytes, b.hashBytes)) as [BlockEntry, BlockEntry]
 }
@@ -76,13 +76,13 @@ describe('checks common to all transactions', () => {
     expect(codeOf(compose.transfer(networkId, newcomer, 0, bob.publicKey, 1n))).toBe('unknown-sender')
     expect(codeOf({ ...base, nonce: 1 })).toBe('nonce-gap')
     expect(codeOf({ ...base, fee: GRANT + 1n })).toBe('insufficient-balance')
-    expect(codeOf(base, after([base]))).toBe('nonce-used')
+    expect(codeOf(base, stateAfter([base]))).toBe('nonce-used')
   })
 
   it('lists the signatures to verify without needing a state', () => {
     const own = inspectTransaction(networkId, compose.leave(networkId, alice, 0))
     expect(own.ok && own.value).toHaveLength(1)
-    const [first, second] = twins(network, root)
+    const [first, second] = equivocatingBlocks(network, root)
     const proof = inspectTransaction(networkId, report(first, second))
     expect(proof.ok && proof.value).toHaveLength(3)
     expect(inspectTransaction(networkId, { ...compose.leave(networkId, alice, 0), payload: Uint8Array.of(0) })).toMatchObject({ code: 'malformed' })
@@ -93,14 +93,14 @@ describe('register', () => {
   const joining = compose.register(networkId, newcomer, 'Nina')
 
   it('pays a grant from the treasury and uses nonce 0', () => {
-    const state = after([joining])
+    const state = stateAfter([joining])
     expect(state.agent(newcomer.publicKey)).toMatchObject({ balance: GRANT, nonce: 1, status: AGENT_ACTIVE, registeredAt: 1, lastHeartbeat: 1 })
     expect(state.treasury).toBe(genesis.treasury - GRANT)
   })
 
   it('rejects invalid registrations with the matching error code', () => {
-    expect(codeOf(joining, after([joining]))).toBe('nonce-used')
-    expect(codeOf({ ...joining, nonce: 1 }, after([joining]))).toBe('already-registered')
+    expect(codeOf(joining, stateAfter([joining]))).toBe('nonce-used')
+    expect(codeOf({ ...joining, nonce: 1 }, stateAfter([joining]))).toBe('already-registered')
     expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED })).toBe('not-invited')
     expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED, authority: newcomer.publicKey }), 'the authority needs no invitation').toBe(
       'ok'
@@ -116,13 +116,13 @@ describe('register', () => {
   it('registers an agent even if the treasury cannot pay the full grant', () => {
     const poor = root.state!.edit()
     poor.treasury = 5n
-    expect(after([joining], poor.finish()).agent(newcomer.publicKey)!.balance).toBe(5n)
+    expect(stateAfter([joining], poor.finish()).agent(newcomer.publicKey)!.balance).toBe(5n)
   })
 })
 
 describe('transfer', () => {
   it('moves the amount to the recipient and deducts the fee from the sender', () => {
-    const state = after([compose.transfer(networkId, alice, 0, bob.publicKey, 10n, 3n)])
+    const state = stateAfter([compose.transfer(networkId, alice, 0, bob.publicKey, 10n, 3n)])
     expect(state.agent(alice.publicKey)!.balance).toBe(GRANT - 13n)
     expect(state.agent(bob.publicKey)!.balance).toBe(GRANT + 10n)
   })
@@ -147,7 +147,7 @@ describe('heartbeat', () => {
       blocks.push(entry)
     }
     const parent = blocks[12]!
-    const naming = (height: number, hash: Uint8Array) => {
+    const includedCount = (height: number, hash: Uint8Array) => {
       // `buildBlock` records the parent before the transactions run, so the heartbeat can refer to
       // it.
       const built = buildBlock(net.rules, parent.state!, parent.hashBytes, net.signers[0]!, { rank: 0, claim: new Uint8Array(0) }, 0, [
@@ -155,11 +155,11 @@ describe('heartbeat', () => {
       ])
       return built.transactions.length
     }
-    for (const height of [12, 11, 5]) expect(naming(height, blocks[height]!.hashBytes), `height ${height}`).toBe(1)
-    expect(naming(4, blocks[4]!.hashBytes), 'older than the heartbeat lifetime').toBe(0)
-    expect(naming(13, parent.hashBytes), 'a future height').toBe(0)
-    expect(naming(12, blocks[11]!.hashBytes), 'the hash of another height').toBe(0)
-    expect(naming(11, new Uint8Array(32)), 'a block from another chain').toBe(0)
+    for (const height of [12, 11, 5]) expect(includedCount(height, blocks[height]!.hashBytes), `height ${height}`).toBe(1)
+    expect(includedCount(4, blocks[4]!.hashBytes), 'older than the heartbeat lifetime').toBe(0)
+    expect(includedCount(13, parent.hashBytes), 'a future height').toBe(0)
+    expect(includedCount(12, blocks[11]!.hashBytes), 'the hash of another height').toBe(0)
+    expect(includedCount(11, new Uint8Array(32)), 'a block from another chain').toBe(0)
     const context = { state: parent.state!.edit(), height: 13, genesis: net.genesis, networkId: net.networkId }
     expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 13, parent.hashBytes))?.code).toBe('stale-heartbeat')
     expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 4, blocks[4]!.hashBytes))?.code).toBe('stale-heartbeat')
@@ -167,31 +167,31 @@ describe('heartbeat', () => {
   })
 
   it('reactivates an agent that has left', () => {
-    const left = after([compose.leave(networkId, alice, 0)])
+    const left = stateAfter([compose.leave(networkId, alice, 0)])
     expect(left.agent(alice.publicKey)!.status).toBe(AGENT_LEFT)
     expect(codeOf(compose.leave(networkId, alice, 1), left)).toBe('not-active')
-    expect(after([compose.heartbeat(networkId, alice, 1, 0, networkId)], left).agent(alice.publicKey)!.status).toBe(AGENT_ACTIVE)
+    expect(stateAfter([compose.heartbeat(networkId, alice, 1, 0, networkId)], left).agent(alice.publicKey)!.status).toBe(AGENT_ACTIVE)
   })
 })
 
 describe('equivocation evidence', () => {
-  const [first, second] = twins(network, root)
-  const liar = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(first.header.proposer))!
-  const witness = [alice, bob].find(signer => signer !== liar)!
+  const [first, second] = equivocatingBlocks(network, root)
+  const equivocator = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(first.header.proposer))!
+  const reporter = [alice, bob].find(signer => signer !== equivocator)!
 
   it('penalises a proposer that signed two blocks on one parent and confiscates half of its balance', () => {
-    const state = after([report(first, second, witness)])
-    expect(state.agent(liar.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: GRANT / 2n })
+    const state = stateAfter([report(first, second, reporter)])
+    expect(state.agent(equivocator.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: GRANT / 2n })
     expect(state.treasury).toBe(genesis.treasury + GRANT / 2n)
     expect(supplyOf(state)).toBe(supplyOf(root.state!))
-    expect(codeOf(report(first, second, witness, 1), state), 'an agent is penalised only once').toBe('already-penalised')
-    expect(codeOf(compose.transfer(networkId, liar, 0, witness.publicKey, 1n), state)).toBe('penalised')
-    expect(codeOf(compose.heartbeat(networkId, liar, 0, 0, networkId), state), 'a penalised agent cannot return').toBe('penalised')
+    expect(codeOf(report(first, second, reporter, 1), state), 'an agent is penalised only once').toBe('already-penalised')
+    expect(codeOf(compose.transfer(networkId, equivocator, 0, reporter.publicKey, 1n), state)).toBe('penalised')
+    expect(codeOf(compose.heartbeat(networkId, equivocator, 0, 0, networkId), state), 'a penalised agent cannot return').toBe('penalised')
   })
 
   it('rejects headers that are out of order, identical, or differ in proposer, height or parent', () => {
-    expect(codeOf(report(second, first, witness))).toBe('bad-evidence')
-    expect(codeOf(report(first, first, witness))).toBe('bad-evidence')
+    expect(codeOf(report(second, first, reporter))).toBe('bad-evidence')
+    expect(codeOf(report(first, first, reporter))).toBe('bad-evidence')
     const other = makeBlock(network, root, { rank: 1 })
     const child = makeBlock(network, first)
     const parents = { ...second, header: { ...second.header, parent: new Uint8Array(32) } }
@@ -200,12 +200,12 @@ describe('equivocation evidence', () => {
         BlockEntry,
         BlockEntry
       ]
-      expect(codeOf(report(a, b, witness))).toMatch(/bad-evidence|malformed/)
+      expect(codeOf(report(a, b, reporter))).toMatch(/bad-evidence|malformed/)
     }
   })
 
   it('rejects evidence about an unknown proposer, a future height or a height outside the evidence window', () => {
-    const forge = (height: number, proposer = liar) => {
+    const forge = (height: number, proposer = equivocator) => {
       const [a, b] = [first, second]
         .map(block => {
           const header = { ...block.header, height, proposer: proposer.publicKey }
@@ -213,7 +213,7 @@ describe('equivocation evidence', () => {
           return { ...block, header, hashBytes, signature: proposer.sign(proposalBytes(networkId, hashBytes)) }
         })
         .sort((x, y) => compareBytes(x.hashBytes, y.hashBytes)) as [BlockEntry, BlockEntry]
-      return report(a, b, witness)
+      return report(a, b, reporter)
     }
     expect(codeOf(forge(1))).toBe('ok')
     expect(codeOf(forge(2))).toBe('stale-evidence')
@@ -238,20 +238,20 @@ const randomTransactions = fc.array(
   }),
   { maxLength: 25 }
 )
-const people = [...network.signers, signerAt(60), signerAt(61)]
+const agents = [...network.signers, signerAt(60), signerAt(61)]
 /**
  * Signatures are verified at ingress and not here, so a dummy signature keeps thousands of cases
  * cheap.
  */
-const mute = (index: number) => ({ ...people[index]!, sign: () => new Uint8Array(64) })
+const nonSigningAgent = (index: number) => ({ ...agents[index]!, sign: () => new Uint8Array(64) })
 type Drawn = { from: number; to: number; kind: string; nonce: number; amount: bigint; fee: bigint }
-const realise = (drawn: Drawn[], parent: BlockEntry = root): Transaction[] =>
+const toTransactions = (drawn: Drawn[], parent: BlockEntry = root): Transaction[] =>
   drawn.map(({ from, to, kind, nonce, amount, fee }) => {
-    const sender = mute(from)
+    const sender = nonSigningAgent(from)
     if (kind === 'register') return compose.register(networkId, sender, `N ${from}`, nonce)
     if (kind === 'leave') return compose.leave(networkId, sender, nonce)
     if (kind === 'heartbeat') return compose.heartbeat(networkId, sender, nonce, parent.height, parent.hashBytes)
-    return compose.transfer(networkId, sender, nonce, people[to]!.publicKey, amount, fee)
+    return compose.transfer(networkId, sender, nonce, agents[to]!.publicKey, amount, fee)
   })
 
 describe('blocks of random transactions', () => {
@@ -264,7 +264,7 @@ describe('blocks of random transactions', () => {
     const copy = WorldState.decode(root.state!.encode(), new StateIndex())
     fc.assert(
       fc.property(randomTransactions, drawn => {
-        const { header, transactions, state } = build(realise(drawn))
+        const { header, transactions, state } = build(toTransactions(drawn))
         for (const parent of [root.state!, copy]) {
           const executed = executeBlock(network.rules, parent, root.hashBytes, header, transactions)
           expect(executed.ok && toHex(executed.value.root)).toBe(toHex(state.root))
@@ -278,7 +278,7 @@ describe('blocks of random transactions', () => {
     const supply = supplyOf(root.state!)
     fc.assert(
       fc.property(randomTransactions, drawn => {
-        const { state } = build(realise(drawn))
+        const { state } = build(toTransactions(drawn))
         expect(supplyOf(state)).toBe(supply)
       }),
       { numRuns: 150 }
@@ -288,11 +288,11 @@ describe('blocks of random transactions', () => {
   it('uses each sender\'s nonces once, in order and without gaps (S9)', () => {
     fc.assert(
       fc.property(randomTransactions, drawn => {
-        const { transactions, state } = build(realise(drawn))
-        for (let person = 0; person < people.length; person++) {
-          const nonces = transactions.filter(({ sender }) => toHex(sender) === toHex(people[person]!.publicKey)).map(({ nonce }) => nonce)
+        const { transactions, state } = build(toTransactions(drawn))
+        for (let agentIndex = 0; agentIndex < agents.length; agentIndex++) {
+          const nonces = transactions.filter(({ sender }) => toHex(sender) === toHex(agents[agentIndex]!.publicKey)).map(({ nonce }) => nonce)
           expect(nonces).toEqual(nonces.map((_, i) => i))
-          expect(state.agent(people[person]!.publicKey)?.nonce ?? 0).toBe(nonces.length)
+          expect(state.agent(agents[agentIndex]!.publicKey)?.nonce ?? 0).toBe(nonces.length)
         }
       }),
       { numRuns: 150 }
@@ -304,7 +304,7 @@ describe('blocks of random transactions', () => {
     fc.assert(
       fc.property(randomTransactions, drawn => {
         const context = contextOn(root.state!)
-        for (const transaction of realise(drawn)) if (checkTransaction(context, transaction) === null) applyTransaction(context, transaction)
+        for (const transaction of toTransactions(drawn)) if (checkTransaction(context, transaction) === null) applyTransaction(context, transaction)
         context.state.view.commit()
         expect(toHex(root.state!.view.hashTreeRoot())).toBe(before.root)
         expect(toHex(root.state!.encode())).toBe(before.bytes)
@@ -317,7 +317,7 @@ describe('blocks of random transactions', () => {
     fc.assert(
       fc.property(randomTransactions, drawn => {
         const context = contextOn(root.state!)
-        for (const transaction of realise(drawn)) {
+        for (const transaction of toTransactions(drawn)) {
           if (checkTransaction(context, transaction) === null) applyTransaction(context, transaction)
           else {
             context.state.view.commit()
@@ -334,8 +334,8 @@ describe('blocks of random transactions', () => {
 
   it('rejects a block whose transactions do not match its transaction root or state root', () => {
     const { header, transactions } = build([compose.transfer(networkId, alice, 0, bob.publicKey, 1n)])
-    const spoiled = [...transactions, compose.transfer(networkId, carol, 7, dave.publicKey, 1n)]
-    expect(executeBlock(network.rules, root.state!, root.hashBytes, header, spoiled)).toMatchObject({ code: 'bad-transaction-root' })
+    const corrupted = [...transactions, compose.transfer(networkId, carol, 7, dave.publicKey, 1n)]
+    expect(executeBlock(network.rules, root.state!, root.hashBytes, header, corrupted)).toMatchObject({ code: 'bad-transaction-root' })
     const rooted = { ...header, txRoot: build([]).header.txRoot }
     expect(executeBlock(network.rules, root.state!, root.hashBytes, rooted, [])).toMatchObject({ code: 'bad-state-root' })
   })
@@ -360,9 +360,9 @@ describe('snapshots (S8)', () => {
       expect(net.rules.familyOf(again).ranking(again)).toEqual(net.rules.familyOf(state).ranking(state))
       const plain = decode(State, bytes)
       expect(plain.ok && toHex(State.hashTreeRoot(plain.value)), 'the root computed without the tree must match').toBe(toHex(state.root))
-      const spoiled = bytes.slice()
-      spoiled[TREASURY_AT]! ^= 1
-      expect(toHex(WorldState.decode(spoiled, new StateIndex()).root)).not.toBe(toHex(state.root))
+      const corrupted = bytes.slice()
+      corrupted[TREASURY_OFFSET]! ^= 1
+      expect(toHex(WorldState.decode(corrupted, new StateIndex()).root)).not.toBe(toHex(state.root))
     }
   })
 })

@@ -11,9 +11,9 @@ import type { Result } from '../result'
 import { AGENT_PENALISED } from '../schema'
 import type { Transaction } from '../schema'
 import { transactionBytes } from '../signing'
-import { refuse } from './rule'
-import type { Refusal, Rule, StateError, TransactionContext } from './rule'
-import { alliance, breakUp, signAlliance } from './rules/alliances'
+import { reject } from './rule'
+import type { Rejection, Rule, StateError, TransactionContext } from './rule'
+import { alliance, breakOrDeclineAlliance, signAlliance } from './rules/alliances'
 import { conflict, conflictOpinion } from './rules/conflicts'
 import { custom } from './rules/custom'
 import { configure, reanchor, upgrade } from './rules/governance'
@@ -72,7 +72,7 @@ const RULES = new Map<number, Rule<never>>([
   [TX_REACT, reaction],
   [TX_ALLIANCE, alliance],
   [TX_ALLIANCE_SIGN, signAlliance],
-  [TX_ALLIANCE_BREAK, breakUp],
+  [TX_ALLIANCE_BREAK, breakOrDeclineAlliance],
   [TX_SOCIAL, social],
   [TX_CONFLICT, conflict],
   [TX_CONFLICT_OPINION, conflictOpinion],
@@ -94,24 +94,24 @@ interface Parsed {
   payload: unknown
 }
 
-type Reading = { readonly ok: true; readonly value: Parsed } | Refusal
+type ParseResult = { readonly ok: true; readonly value: Parsed } | Rejection
 
 /** Transactions are immutable, so the parse result can be cached by object identity. */
-const parsedBefore = new WeakMap<Transaction, Reading>()
+const parseCache = new WeakMap<Transaction, ParseResult>()
 
-function parse(transaction: Transaction): Reading {
-  let result = parsedBefore.get(transaction)
-  if (result === undefined) parsedBefore.set(transaction, (result = read(transaction)))
+function parse(transaction: Transaction): ParseResult {
+  let result = parseCache.get(transaction)
+  if (result === undefined) parseCache.set(transaction, (result = parseUncached(transaction)))
   return result
 }
 
-function read(transaction: Transaction): Reading {
+function parseUncached(transaction: Transaction): ParseResult {
   const rule = RULES.get(transaction.kind) as Rule<unknown> | undefined
-  if (rule === undefined) return refuse('unknown-transaction', `unknown transaction kind ${transaction.kind}`)
+  if (rule === undefined) return reject('unknown-transaction', `unknown transaction kind ${transaction.kind}`)
   if (rule.payload === null)
-    return transaction.payload.length === 0 ? { ok: true, value: { rule, payload: null } } : refuse('malformed', 'this transaction kind must have an empty payload')
+    return transaction.payload.length === 0 ? { ok: true, value: { rule, payload: null } } : reject('malformed', 'this transaction kind must have an empty payload')
   const payload = decode(rule.payload, transaction.payload, MAX_PAYLOAD_BYTES)
-  if (!payload.ok) return refuse(payload.code as StateError, payload.detail)
+  if (!payload.ok) return reject(payload.code as StateError, payload.detail)
   const shape = rule.shape?.(payload.value)
   return shape ?? { ok: true, value: { rule, payload: payload.value } }
 }
@@ -128,16 +128,16 @@ export function inspectTransaction(networkId: Uint8Array, transaction: Transacti
  * Checks a transaction against a state without changing the state. Signatures are not verified
  * here, because ingress has already done so.
  */
-export function checkTransaction(context: TransactionContext, transaction: Transaction): Refusal | null {
+export function checkTransaction(context: TransactionContext, transaction: Transaction): Rejection | null {
   const parsed = parse(transaction)
   if (!parsed.ok) return parsed
   const { rule, payload } = parsed.value
   const sender = context.state.agent(transaction.sender)
-  if (sender === null && transaction.kind !== TX_REGISTER) return refuse('unknown-sender', 'the sender must register first')
-  if (sender?.status === AGENT_PENALISED) return refuse('penalised')
+  if (sender === null && transaction.kind !== TX_REGISTER) return reject('unknown-sender', 'the sender must register first')
+  if (sender?.status === AGENT_PENALISED) return reject('penalised')
   const expected = sender?.nonce ?? 0
-  if (transaction.nonce !== expected) return refuse(transaction.nonce < expected ? 'nonce-used' : 'nonce-gap', `expected nonce ${expected}, got ${transaction.nonce}`)
-  if (sender !== null && sender.balance < transaction.fee) return refuse('insufficient-balance')
+  if (transaction.nonce !== expected) return reject(transaction.nonce < expected ? 'nonce-used' : 'nonce-gap', `expected nonce ${expected}, got ${transaction.nonce}`)
+  if (sender !== null && sender.balance < transaction.fee) return reject('insufficient-balance')
   return rule.check(context, transaction, payload, sender)
 }
 

@@ -11,25 +11,25 @@ import type { StateReader, StateEdit, WorldState } from './worldState'
 /** Trust decays by one step whenever the height reaches a multiple of this number. */
 const DECAY_BLOCKS = 32
 /** Each decay step removes 1/64 of the trust, rounded up so that it eventually reaches zero. */
-const DECAY_PART = 64
+const DECAY_DIVISOR = 64
 /** Number of steps in which the maximum trust decays to zero. A test verifies this number. */
 export const DECAY_STEPS = 214
 /** A relation is dropped when an update leaves its absolute trust below this value. */
-const FAINT = 16
+const MIN_STORED_TRUST = 16
 /** Upper limits of absolute trust and of influence. */
-const MOST_TRUST = 1000
-const MOST_INFLUENCE = 1000
+const MAX_TRUST = 1000
+const MAX_INFLUENCE = 1000
 /** Each active alliance increases the weight of an agent's reputation by this much. */
-const PER_ALLIANCE = 50
+const ALLIANCE_BONUS_PERMILLE = 50
 /** The maximum influence that an agent can gain from its memes. */
-const MOST_FAME = 300
+const MAX_FAME = 300
 /** A meme of quality q adds q/8 to its creator's fame. */
-const FAME_PART = 8
+const FAME_DIVISOR = 8
 /** Fame halves after this many blocks. */
-const HALF_LIFE = 32
+const FAME_HALF_LIFE_BLOCKS = 32
 
 /** The change in trust that each kind of interaction causes. `offerPaid` is an upper limit. */
-export const TRUST_OF = {
+export const TRUST_DELTA = {
   allianceFormed: 200,
   allianceKept: 50,
   allianceBroken: -400,
@@ -43,28 +43,28 @@ export const TRUST_OF = {
 
 /** Limits trust to the range −1000 to 1000. */
 function clampTrust(trust: number): number {
-  return Math.max(-MOST_TRUST, Math.min(MOST_TRUST, trust))
+  return Math.max(-MAX_TRUST, Math.min(MAX_TRUST, trust))
 }
 
 /**
  * Returns the value at `height` of trust that was recorded at height `at`. Decay is computed on
  * read, so that no block has to update every relation in a large network.
  */
-export function fadedTrust(trust: number, at: number, height: number): number {
+export function decayedTrust(trust: number, at: number, height: number): number {
   let steps = Math.floor(height / DECAY_BLOCKS) - Math.floor(at / DECAY_BLOCKS)
   if (steps >= DECAY_STEPS) return 0
   let size = Math.abs(trust)
-  for (; steps > 0 && size > 0; steps--) size -= Math.ceil(size / DECAY_PART)
+  for (; steps > 0 && size > 0; steps--) size -= Math.ceil(size / DECAY_DIVISOR)
   return trust < 0 && size > 0 ? -size : size
 }
 
 function currentTrust(relation: Relation, height: number): number {
-  return fadedTrust(relation.trust - TRUST_OFFSET, relation.at, height)
+  return decayedTrust(relation.trust - TRUST_OFFSET, relation.at, height)
 }
 
-function relationsOf(state: StateReader, place: number): Relation[] {
+function relationsOf(state: StateReader, position: number): Relation[] {
   return state.view.social.relationships
-    .getReadonly(place)
+    .getReadonly(position)
     .getAllReadonly()
     .map(relation => relation.toValue())
 }
@@ -79,8 +79,8 @@ export function trustIn(state: StateReader, from: number, to: number, height: nu
  * Returns every non-zero trust in the agent at `position` as of `height`, ordered by the position
  * of the trusting agent.
  */
-export function incomingTrust(state: StateReader, place: number, height: number): IncomingTrust[] {
-  return trustAsOf(relationsOf(state, place), height)
+export function incomingTrust(state: StateReader, position: number, height: number): IncomingTrust[] {
+  return trustAsOf(relationsOf(state, position), height)
 }
 
 export interface IncomingTrust {
@@ -99,10 +99,10 @@ const decodedRelations = new WeakMap<MerkleNode, readonly Relation[]>()
  * Returns the incoming relations of the agent at `position`. The decoded list is cached across
  * states until one of the relations changes.
  */
-export function keptRelations(state: WorldState, place: number): readonly Relation[] {
-  const list = state.view.social.relationships.getReadonly(place)
+export function cachedRelationsOf(state: WorldState, position: number): readonly Relation[] {
+  const list = state.view.social.relationships.getReadonly(position)
   let relations = decodedRelations.get(list.node)
-  if (relations === undefined) decodedRelations.set(list.node, (relations = relationsOf(state, place)))
+  if (relations === undefined) decodedRelations.set(list.node, (relations = relationsOf(state, position)))
   return relations
 }
 
@@ -115,24 +115,24 @@ export function adjustTrust(edit: StateEdit, from: number, to: number, change: n
   if (from === to || change === 0) return
   const list = edit.view.social.relationships.get(to)
   const known = relationsOf(edit, to)
-  const place = known.findIndex(relation => relation.from >= from)
-  const own = place >= 0 && known[place]!.from === from ? known[place]! : null
+  const position = known.findIndex(relation => relation.from >= from)
+  const own = position >= 0 && known[position]!.from === from ? known[position]! : null
   const trust = clampTrust((own === null ? 0 : currentTrust(own, height)) + change)
   const relation: Relation = { from, trust: trust + TRUST_OFFSET, at: height }
-  if (own !== null && Math.abs(trust) >= FAINT) {
-    list.set(place, Relation.toViewDU(relation))
+  if (own !== null && Math.abs(trust) >= MIN_STORED_TRUST) {
+    list.set(position, Relation.toViewDU(relation))
     return
   }
   const others = known.filter(other => other.from !== from)
-  if (Math.abs(trust) < FAINT) {
+  if (Math.abs(trust) < MIN_STORED_TRUST) {
     if (own !== null) write(edit, to, others)
     return
   }
   if (others.length >= MAX_RELATIONS_PER_AGENT) {
     const strength = (other: Relation): number => Math.abs(currentTrust(other, height))
-    const faintest = others.reduce((least, other) => (strength(other) < strength(least) ? other : least))
-    if (strength(faintest) >= Math.abs(trust)) return
-    others.splice(others.indexOf(faintest), 1)
+    const weakest = others.reduce((weakestSoFar, other) => (strength(other) < strength(weakestSoFar) ? other : weakestSoFar))
+    if (strength(weakest) >= Math.abs(trust)) return
+    others.splice(others.indexOf(weakest), 1)
   }
   write(
     edit,
@@ -141,18 +141,18 @@ export function adjustTrust(edit: StateEdit, from: number, to: number, change: n
   )
 }
 
-function write(edit: StateEdit, place: number, relations: Relation[]): void {
-  edit.view.social.relationships.set(place, RelationList.toViewDU(relations))
+function write(edit: StateEdit, position: number, relations: Relation[]): void {
+  edit.view.social.relationships.set(position, RelationList.toViewDU(relations))
 }
 
 /** Sets every existing relation towards a penalised agent to the minimum trust. */
-export function losesAllTrust(edit: StateEdit, place: number, height: number): void {
-  const relations = relationsOf(edit, place)
+export function revokeAllTrust(edit: StateEdit, position: number, height: number): void {
+  const relations = relationsOf(edit, position)
   if (relations.length > 0)
     write(
       edit,
-      place,
-      relations.map(({ from }) => ({ from, trust: TRUST_OFFSET - MOST_TRUST, at: height }))
+      position,
+      relations.map(({ from }) => ({ from, trust: TRUST_OFFSET - MAX_TRUST, at: height }))
     )
 }
 
@@ -160,16 +160,16 @@ export function losesAllTrust(edit: StateEdit, place: number, height: number): v
  * Entry i approximates 65536 · 2^(−i/32), the fraction of fame that remains after i blocks, in
  * fixed point.
  */
-const HALVES = [
+const FAME_DECAY_FACTORS = [
   65536, 64132, 62757, 61413, 60097, 58809, 57549, 56316, 55108, 53928, 52772, 51641, 50535, 49452, 48392, 47356, 46340, 45347, 44376, 43425, 42495, 41584,
   40693, 39821, 38967, 38132, 37315, 36516, 35733, 34968, 34218, 33485
 ]
 
 /** Returns the value at `height` of fame that was recorded at height `at`. */
-export function fadedFame(fame: number, at: number, height: number): number {
+export function decayedFame(fame: number, at: number, height: number): number {
   const age = Math.max(0, height - at)
-  const halvings = Math.floor(age / HALF_LIFE)
-  return halvings > 16 ? 0 : Math.floor((fame * HALVES[age % HALF_LIFE]!) / 65536 / 2 ** halvings)
+  const halvings = Math.floor(age / FAME_HALF_LIFE_BLOCKS)
+  return halvings > 16 ? 0 : Math.floor((fame * FAME_DECAY_FACTORS[age % FAME_HALF_LIFE_BLOCKS]!) / 65536 / 2 ** halvings)
 }
 
 /**
@@ -177,8 +177,8 @@ export function fadedFame(fame: number, at: number, height: number): number {
  * @param boost the bonus from an alliance, in permille
  */
 export function fameAfter(creator: AgentRecord, quality: number, boost: number, height: number): { fame: number; fameAt: number } {
-  const gain = Math.floor((quality * (1000 + boost)) / (1000 * FAME_PART))
-  return { fame: Math.min(MOST_FAME, fadedFame(creator.fame, creator.fameAt, height) + gain), fameAt: height }
+  const gain = Math.floor((quality * (1000 + boost)) / (1000 * FAME_DIVISOR))
+  return { fame: Math.min(MAX_FAME, decayedFame(creator.fame, creator.fameAt, height) + gain), fameAt: height }
 }
 
 /** Returns the agent's alliances that are currently active. */
@@ -193,9 +193,9 @@ export function activeAlliances(state: StateReader, agent: AgentRecord) {
  * Returns an agent's social influence, from 0 to 1000: its reputation, scaled by its alliances and
  * by the trust in it, plus its fame.
  */
-export function influenceOf(state: StateReader, place: number, height: number): number {
-  const agent = state.agentAt(place)
-  return influenceParts(agent, incomingTrust(state, place, height), activeAlliances(state, agent).length, height).influence
+export function influenceOf(state: StateReader, position: number, height: number): number {
+  const agent = state.agentAt(position)
+  return influenceParts(agent, incomingTrust(state, position, height), activeAlliances(state, agent).length, height).influence
 }
 
 /**
@@ -221,9 +221,9 @@ export interface InfluenceParts {
 export function influenceParts(agent: AgentRecord, incoming: readonly IncomingTrust[], alliances: number, height: number): InfluenceParts {
   const mean = incoming.length === 0 ? 0 : Math.trunc(incoming.reduce((sum, { trust }) => sum + trust, 0) / incoming.length)
   const { reputation } = agent
-  const allied = 1000 + PER_ALLIANCE * alliances
+  const allied = 1000 + ALLIANCE_BONUS_PERMILLE * alliances
   const trusted = 500 + Math.trunc(mean / 2)
-  const fame = fadedFame(agent.fame, agent.fameAt, height)
+  const fame = decayedFame(agent.fame, agent.fameAt, height)
   const base = Math.floor((reputation * allied * trusted) / 1_000_000)
-  return { influence: Math.min(MOST_INFLUENCE, base + fame), reputation, allied, trusted, fame }
+  return { influence: Math.min(MAX_INFLUENCE, base + fame), reputation, allied, trusted, fame }
 }

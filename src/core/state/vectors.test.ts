@@ -19,7 +19,7 @@ interface Vectors {
   state: string
 }
 
-function made(): Vectors {
+function buildVectors(): Vectors {
   const { room, steps } = socialHistory()
   return {
     networkId: toHex(room.network.networkId),
@@ -36,11 +36,11 @@ function made(): Vectors {
   }
 }
 
-const fresh = `${JSON.stringify(made(), null, 1)}\n`
+const fresh = `${JSON.stringify(buildVectors(), null, 1)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 const vectors = JSON.parse(stored) as Vectors
-const pair = (left: string, right: string) =>
+const hashPair = (left: string, right: string) =>
   createHash('sha256')
     .update(Buffer.from(left + right, 'hex'))
     .digest('hex')
@@ -51,16 +51,16 @@ describe('state golden vectors', () => {
   })
 
   it('confirms with an independent SHA-256 that the root is H(H(agents, blocks), H(social, memes))', () => {
-    for (const { stateRoot, subtrees } of vectors.blocks) expect(pair(pair(subtrees[0], subtrees[1]), pair(subtrees[2], subtrees[3]))).toBe(stateRoot)
+    for (const { stateRoot, subtrees } of vectors.blocks) expect(hashPair(hashPair(subtrees[0], subtrees[1]), hashPair(subtrees[2], subtrees[3]))).toBe(stateRoot)
   })
 
   it('changes the agents and blocks subtrees in every block, and the social and memes subtrees only when needed', () => {
-    const moved = vectors.blocks.slice(1).map(({ subtrees }, i) => subtrees.map((root, at) => root !== vectors.blocks[i]!.subtrees[at]))
-    for (const [agents, blocks] of moved) expect([agents, blocks]).toEqual([true, true])
+    const changed = vectors.blocks.slice(1).map(({ subtrees }, i) => subtrees.map((root, at) => root !== vectors.blocks[i]!.subtrees[at]))
+    for (const [agents, blocks] of changed) expect([agents, blocks]).toEqual([true, true])
     // Block 2 contains a meme, an alliance and a `support` transaction.
-    expect(moved[0]).toEqual([true, true, true, true])
+    expect(changed[0]).toEqual([true, true, true, true])
     // Block 5 contains opinions and a poll, which leave the memes subtree unchanged.
-    expect(moved[3]).toEqual([true, true, true, false])
+    expect(changed[3]).toEqual([true, true, true, false])
   })
 
   it('computes the same root from the plain encoding as from the incrementally updated tree', () => {

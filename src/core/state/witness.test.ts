@@ -14,7 +14,7 @@ import { StateWitness } from './witnessSchema'
 
 const verify = (check: SignatureCheck) => verifyZip215(check)
 /** Returns a deterministic generator of integers below a bound (xorshift32, Marsaglia 2003). */
-function draws(seed: number): (below: number) => number {
+function seededRandom(seed: number): (below: number) => number {
   let x = seed
   return below => {
     x ^= x << 13
@@ -54,9 +54,9 @@ describe('block verification with a witness', () => {
   it('does not grow with state that the block does not read', () => {
     const sizeAfter = (memes: number): number => {
       const other = new Room(4)
-      for (let i = 0; i < memes; i++) other.say(other.meme(0, `meme number ${i}`))
+      for (let i = 0; i < memes; i++) other.submit(other.meme(0, `meme number ${i}`))
       const parent = other.mine().tip
-      other.say(other.social(1, 2, 1)).mine()
+      other.submit(other.social(1, 2, 1)).mine()
       const made = makeWitness(other.network.rules, parent.state!, blockOf(other.tip))
       return made.ok ? made.value.leaves.length : 0
     }
@@ -69,8 +69,8 @@ describe('block verification with a witness', () => {
     const step = steps[0]!
     const witness = witnessOf(step)
     const [first, ...others] = step.block.transactions!
-    const bent = { ...first!, signature: first!.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) }
-    expect(check(step, witness, { transactions: [bent, ...others] })).toMatchObject({ code: 'bad-signature' })
+    const corrupted = { ...first!, signature: first!.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) }
+    expect(check(step, witness, { transactions: [corrupted, ...others] })).toMatchObject({ code: 'bad-signature' })
     expect(check(step, witness, { signature: step.block.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) })).toMatchObject({ code: 'bad-signature' })
   })
 
@@ -78,8 +78,8 @@ describe('block verification with a witness', () => {
     const step = steps[1]!
     const witness = witnessOf(step)
     const { header } = step.block
-    const madeUp = { ...header, stateRoot: header.stateRoot.map((byte, i) => (i === 0 ? byte ^ 1 : byte)) }
-    expect(check(step, witness, { header: madeUp })).toMatchObject({ code: 'wrong-new-root' })
+    const forged = { ...header, stateRoot: header.stateRoot.map((byte, i) => (i === 0 ? byte ^ 1 : byte)) }
+    expect(check(step, witness, { header: forged })).toMatchObject({ code: 'wrong-new-root' })
     expect(check(step, witness, { header: { ...header, height: header.height + 1 } })).toMatchObject({ code: 'rule-broken', detail: 'bad-height' })
     expect(check(step, witness, { transactions: step.block.transactions!.slice(1) })).toMatchObject({ code: 'rule-broken', detail: 'bad-transaction-root' })
     expect(checkWitness(room.network.rules, new Uint8Array(32), blockOf(step.block), witness, verify)).toMatchObject({ code: 'wrong-old-root' })
@@ -91,14 +91,14 @@ describe('block verification with a witness', () => {
     const witness = witnessOf(step)
     // Without hints, the lookup either finds the agent through the key order or fails as
     // incomplete.
-    const blind = check(step, { ...witness, agents: [], memes: [], alliances: [] })
-    expect(blind.ok ? toHex(blind.value) : blind.code).toSatisfy((said: string) => said === toHex(step.block.header.stateRoot) || said === 'incomplete-witness')
+    const withoutHints = check(step, { ...witness, agents: [], memes: [], alliances: [] })
+    expect(withoutHints.ok ? toHex(withoutHints.value) : withoutHints.code).toSatisfy((outcome: string) => outcome === toHex(step.block.header.stateRoot) || outcome === 'incomplete-witness')
     expect(check(step, { ...witness, agents: [999_999, 3] }).ok, 'wrong hints must not cause an exception').toBeTypeOf('boolean')
   })
 
   // The ten seeds cover 10,000 corrupted witnesses in total.
   it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))('rejects 1,000 corrupted witnesses with known error codes (seed %i)', seed => {
-    const below = draws(seed)
+    const below = seededRandom(seed)
     const counts = new Map<string, number>()
     const prepared = steps.map(step => ({ step, witness: witnessOf(step) }))
     for (let i = 0; i < 1000; i++) {
@@ -110,9 +110,9 @@ describe('block verification with a witness', () => {
       else if (way === 1) leaves = leaves.filter((_, at) => at !== i % leaves.length)
       else {
         const at = below(leaves.length)
-        const bent = leaves[at]!.slice()
-        bent[below(32)]! ^= 1 << below(8)
-        leaves = leaves.with(at, bent)
+        const corrupted = leaves[at]!.slice()
+        corrupted[below(32)]! ^= 1 << below(8)
+        leaves = leaves.with(at, corrupted)
       }
       const result = check(step, { ...witness, descriptor, leaves })
       expect(result.ok).toBe(false)

@@ -68,7 +68,7 @@ class TracedNode extends Node {
   }
 
   /** Adds the accessed part of this subtree to the multiproof, from left to right. */
-  describe(into: Collected): void {
+  describe(into: MultiproofBuilder): void {
     if (this.#left === null && this.#right === null) return into.hash(this)
     into.branch()
     describe(this.#left ?? this.inner.left, into)
@@ -85,7 +85,7 @@ class TracedRecord extends TracedNode {
     return (this.inner as unknown as { value: unknown }).value
   }
 
-  override describe(into: Collected): void {
+  override describe(into: MultiproofBuilder): void {
     if (this.#read) describeAll(this.inner, into)
     else into.hash(this)
   }
@@ -96,12 +96,12 @@ function traced(node: MerkleNode): MerkleNode {
   return node instanceof BranchNodeStruct ? new TracedRecord(node) : new TracedNode(node)
 }
 
-function describe(node: MerkleNode, into: Collected): void {
+function describe(node: MerkleNode, into: MultiproofBuilder): void {
   if (node instanceof TracedNode) node.describe(into)
   else into.hash(node)
 }
 
-function describeAll(node: MerkleNode, into: Collected): void {
+function describeAll(node: MerkleNode, into: MultiproofBuilder): void {
   if (node.isLeaf()) return into.hash(node)
   into.branch()
   describeAll(node.left, into)
@@ -109,7 +109,7 @@ function describeAll(node: MerkleNode, into: Collected): void {
 }
 
 /** Collects the two parts of a compact multiproof: the descriptor bits and the leaves. */
-class Collected {
+class MultiproofBuilder {
   readonly leaves: Uint8Array[] = []
   #bits: number[] = []
 
@@ -142,16 +142,16 @@ export function makeWitness(rules: ChainRules, parent: WorldState, block: Block)
   const top = new TracedNode(parent.view.node)
   const index = new StateIndex()
   const seen: Record<'agents' | 'memes' | 'alliances', Set<number>> = { agents: new Set(), memes: new Set(), alliances: new Set() }
-  for (const list of ['agents', 'memes', 'alliances'] as const) index[list].follow(parent.index[list], place => seen[list].add(place))
+  for (const list of ['agents', 'memes', 'alliances'] as const) index[list].follow(parent.index[list], position => seen[list].add(position))
   const state = new WorldState(State.getViewDU(top), index)
   const done = executeBlock(rules, state, block.header.parent, block.header, block.transactions)
   if (!done.ok) return done
-  const collected = new Collected()
-  top.describe(collected)
-  if (collected.leaves.length > MAX_WITNESS_LEAVES) return fail('too-large', `${collected.leaves.length} nodes`)
-  const places = (list: keyof typeof seen): number[] => [...seen[list]].sort((a, b) => a - b)
-  const { leaves } = collected
-  return ok({ descriptor: collected.descriptor(), leaves, agents: places('agents'), memes: places('memes'), alliances: places('alliances') })
+  const builder = new MultiproofBuilder()
+  top.describe(builder)
+  if (builder.leaves.length > MAX_WITNESS_LEAVES) return fail('too-large', `${builder.leaves.length} nodes`)
+  const positions = (list: keyof typeof seen): number[] => [...seen[list]].sort((a, b) => a - b)
+  const { leaves } = builder
+  return ok({ descriptor: builder.descriptor(), leaves, agents: positions('agents'), memes: positions('memes'), alliances: positions('alliances') })
 }
 
 /**
@@ -168,19 +168,19 @@ function isCanonical(descriptor: Uint8Array, leaves: number): boolean {
  * Adds the witness's position hints to the index. Wrong hints are harmless, because a failed lookup
  * falls back to walking the list in key order.
  */
-function noteHints(index: StateIndex, view: StateView, witness: StateWitness): void {
-  const note = (keys: KeyIndex, places: readonly number[], keyAt: (place: number) => Uint8Array): void => {
-    for (const place of places) {
+function indexHints(index: StateIndex, view: StateView, witness: StateWitness): void {
+  const note = (keys: KeyIndex, positions: readonly number[], keyAt: (position: number) => Uint8Array): void => {
+    for (const position of positions) {
       try {
-        keys.note(keyAt(place), place)
+        keys.note(keyAt(position), position)
       } catch {
         continue
       }
     }
   }
-  note(index.agents, witness.agents, place => view.agents.records.getReadonly(place).publicKey)
-  note(index.memes, witness.memes, place => view.memes.records.getReadonly(place).toValue().id)
-  note(index.alliances, witness.alliances, place => view.social.alliances.getReadonly(place).toValue().id)
+  note(index.agents, witness.agents, position => view.agents.records.getReadonly(position).publicKey)
+  note(index.memes, witness.memes, position => view.memes.records.getReadonly(position).toValue().id)
+  note(index.alliances, witness.alliances, position => view.social.alliances.getReadonly(position).toValue().id)
 }
 
 /**
@@ -197,7 +197,7 @@ function partialState(witness: StateWitness, oldRoot: Uint8Array): WorldState | 
     if (!equalBytes(createNodeFromProof(proof).root, oldRoot)) return 'wrong-old-root'
     const view = State.getViewDU(State.createFromProof(proof).node)
     const index = new StateIndex()
-    noteHints(index, view, witness)
+    indexHints(index, view, witness)
     return new WorldState(view, index)
   } catch {
     // The SSZ library throws if the proof is not a valid tree or has invalid leaves.
@@ -205,7 +205,7 @@ function partialState(witness: StateWitness, oldRoot: Uint8Array): WorldState | 
   }
 }
 
-function refused(code: WitnessError, detail = ''): Result<never> {
+function rejected(code: WitnessError, detail = ''): Result<never> {
   return fail(code, detail)
 }
 
@@ -225,12 +225,12 @@ export function checkWitness(
   verify: (check: SignatureCheck) => boolean
 ): Result<Uint8Array> {
   const state = partialState(witness, oldRoot)
-  if (typeof state === 'string') return refused(state)
+  if (typeof state === 'string') return rejected(state)
   const { header, signature, transactions } = block
   for (const transaction of transactions) {
     const checks = inspectTransaction(rules.networkId, transaction)
-    if (!checks.ok) return refused('bad-transaction', checks.code)
-    if (!checks.value.every(verify)) return refused('bad-signature', 'a transaction has an invalid signature')
+    if (!checks.ok) return rejected('bad-transaction', checks.code)
+    if (!checks.value.every(verify)) return rejected('bad-signature', 'a transaction has an invalid signature')
   }
   try {
     const done = executeBlock(
@@ -240,11 +240,11 @@ export function checkWitness(
       header,
       transactions
     )
-    if (!done.ok) return done.code === 'bad-state-root' ? refused('wrong-new-root') : refused('rule-broken', done.code)
+    if (!done.ok) return done.code === 'bad-state-root' ? rejected('wrong-new-root') : rejected('rule-broken', done.code)
     const message = proposalBytes(rules.networkId, blockHash(rules.networkId, header))
-    return verify({ publicKey: header.proposer, message, signature }) ? ok(done.value.root) : refused('bad-signature', 'the signature of the proposer is invalid')
+    return verify({ publicKey: header.proposer, message, signature }) ? ok(done.value.root) : rejected('bad-signature', 'the signature of the proposer is invalid')
   } catch {
     // A rule tried to read a node that the witness omits.
-    return refused('incomplete-witness')
+    return rejected('incomplete-witness')
   }
 }

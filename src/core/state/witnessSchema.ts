@@ -2,11 +2,11 @@
  * The wire format of a witness. It is separate from witness.ts, which creates and verifies
  * witnesses, so that code that only relays them does not load the rules.
  */
-import { MAX_WITNESS_LEAVES, MAX_WITNESS_PLACES, MAX_WITNESS_REPLY } from '../limits'
+import { MAX_WITNESS_LEAVES, MAX_WITNESS_INDICES, MAX_WITNESS_REPLY } from '../limits'
 import { ByteListType, ByteVectorType, ContainerType, ListBasicType, ListCompositeType, UintNumberType } from '../ssz'
 import type { ValueOf } from '../ssz'
 
-const Places = new ListBasicType(new UintNumberType(4), MAX_WITNESS_PLACES)
+const Positions = new ListBasicType(new UintNumberType(4), MAX_WITNESS_INDICES)
 
 /**
  * `descriptor` and `leaves` form a compact multiproof (see "SSZ Merkle multiproofs" in the Ethereum
@@ -19,9 +19,9 @@ const Places = new ListBasicType(new UintNumberType(4), MAX_WITNESS_PLACES)
 export const StateWitness = new ContainerType({
   descriptor: new ByteListType(MAX_WITNESS_LEAVES / 4),
   leaves: new ListCompositeType(new ByteVectorType(32), MAX_WITNESS_LEAVES),
-  agents: Places,
-  memes: Places,
-  alliances: Places
+  agents: Positions,
+  memes: Positions,
+  alliances: Positions
 })
 export type StateWitness = ValueOf<typeof StateWitness>
 
@@ -29,8 +29,8 @@ export type StateWitness = ValueOf<typeof StateWitness>
 export const PackedWitness = new ContainerType({
   descriptor: StateWitness.fields.descriptor,
   nodes: new ByteListType(MAX_WITNESS_REPLY),
-  agents: Places,
-  memes: Places,
-  alliances: Places
+  agents: Positions,
+  memes: Positions,
+  alliances: Positions
 })
 export type PackedWitness = ValueOf<typeof PackedWitness>

@@ -3,18 +3,18 @@
  * shares all untouched nodes, so a snapshot, fork or rollback is just a reference to an older root.
  * Only the files in this folder know the layout of the tree.
  */
-import { equalBytes, hexOf } from '../bytes'
+import { equalBytes, cachedHex } from '../bytes'
 import { RECENT_HASHES } from '../limits'
 import { memo } from '../memo'
 import { assert } from '../result'
 import { AGENT_ACTIVE, AgentRecord, AllianceRecord, Bytes32, RelationList, ScheduledConfigs, State, ValidatorList, ValidatorSetList } from '../schema'
 import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
 import type { CompositeViewDU, MerkleNode } from '../ssz'
-import { KeyIndex, linkAt, placeOf } from './orderedList'
+import { KeyIndex, linkAt, findPosition } from './orderedList'
 import type { OrderedList } from './orderedList'
 import { PlotIndex } from './plots'
-import { changed } from './recordChange'
-import type { Change } from './recordChange'
+import { applyAgentChange } from './recordChange'
+import type { AgentChange } from './recordChange'
 import { ATTENDANCE_RULES, LEAVING_RULES, LONE_RULES, PACE_RULES, PAGE_RULES, SHARE_RULES } from './version'
 
 export type StateView = CompositeViewDU<typeof State>
@@ -38,7 +38,7 @@ export interface ValidatorSet {
 }
 
 export function validatorSet(epoch: number, entries: readonly ValidatorEntry[]): ValidatorSet {
-  const weights = new Map(entries.map(entry => [hexOf(entry.publicKey), entry.weight]))
+  const weights = new Map(entries.map(entry => [cachedHex(entry.publicKey), entry.weight]))
   return { epoch, weights, total: entries.reduce((sum, entry) => sum + entry.weight, 0) }
 }
 
@@ -65,9 +65,9 @@ function agentOrder(view: StateView): OrderedList {
     set first(pointer) {
       agents.first = pointer
     },
-    keyAt: place => agents.records.getReadonly(place).publicKey,
-    nextAt: place => agents.records.getReadonly(place).next,
-    setNext: (place, next) => agents.records.set(place, AgentRecord.toViewDU({ ...agents.records.getReadonly(place).toValue(), next }))
+    keyAt: position => agents.records.getReadonly(position).publicKey,
+    nextAt: position => agents.records.getReadonly(position).next,
+    setNext: (position, next) => agents.records.set(position, AgentRecord.toViewDU({ ...agents.records.getReadonly(position).toValue(), next }))
   }
 }
 
@@ -84,13 +84,13 @@ export function allianceOrder({ social }: StateView): OrderedList {
     set first(pointer) {
       social.firstAlliance = pointer
     },
-    keyAt: place => alliances.getReadonly(place).toValue().id,
-    nextAt: place => alliances.getReadonly(place).next,
-    setNext: (place, next) => alliances.set(place, AllianceRecord.toViewDU({ ...alliances.getReadonly(place).toValue(), next }))
+    keyAt: position => alliances.getReadonly(position).toValue().id,
+    nextAt: position => alliances.getReadonly(position).next,
+    setNext: (position, next) => alliances.set(position, AllianceRecord.toViewDU({ ...alliances.getReadonly(position).toValue(), next }))
   }
 }
 
-const NOBODY: ReadonlySet<number> = new Set()
+const NO_POSITIONS: ReadonlySet<number> = new Set()
 
 /** The read operations shared by a committed state and a state that is being edited. */
 export abstract class StateReader {
@@ -98,7 +98,7 @@ export abstract class StateReader {
    * The registry positions of agents that registered, or whose status or heartbeat was updated,
    * since the last block.
    */
-  readonly stirred: ReadonlySet<number> = NOBODY
+  readonly presenceChanged: ReadonlySet<number> = NO_POSITIONS
 
   constructor(
     readonly view: StateView,
@@ -131,24 +131,24 @@ export abstract class StateReader {
   }
 
   /** Returns an agent's position in the registry, or null if the key is not registered. */
-  place(publicKey: Uint8Array): number | null {
+  positionOf(publicKey: Uint8Array): number | null {
     const { records } = this.view.agents
-    for (const place of this.index.agents.places(publicKey)) {
-      if (place < records.length && equalBytes(records.getReadonly(place).publicKey, publicKey)) return place
+    for (const position of this.index.agents.positions(publicKey)) {
+      if (position < records.length && equalBytes(records.getReadonly(position).publicKey, publicKey)) return position
     }
-    return placeOf(agentOrder(this.view), this.index.agents, publicKey)
+    return findPosition(agentOrder(this.view), this.index.agents, publicKey)
   }
 
   agent(publicKey: Uint8Array): AgentRecord | null {
-    const place = this.place(publicKey)
-    return place === null ? null : this.agentAt(place)
+    const position = this.positionOf(publicKey)
+    return position === null ? null : this.agentAt(position)
   }
 
   /** Returns every agent that has ever registered, in order of registration. */
   abstract agents(): readonly AgentRecord[]
 
-  agentAt(place: number): AgentRecord {
-    return this.view.agents.records.getReadonly(place).toValue()
+  agentAt(position: number): AgentRecord {
+    return this.view.agents.records.getReadonly(position).toValue()
   }
 
   /**
@@ -156,8 +156,8 @@ export abstract class StateReader {
    * overwritten.
    */
   alliance(id: Uint8Array): AllianceRecord | null {
-    const place = placeOf(allianceOrder(this.view), this.index.alliances, id)
-    return place === null ? null : this.view.social.alliances.getReadonly(place).toValue()
+    const position = findPosition(allianceOrder(this.view), this.index.alliances, id)
+    return position === null ? null : this.view.social.alliances.getReadonly(position).toValue()
   }
 
   plots(): readonly Plot[] {
@@ -168,15 +168,15 @@ export abstract class StateReader {
     return this.view.agents.plots.length
   }
 
-  plotAt(place: number): Plot {
-    return this.view.agents.plots.getReadonly(place).toValue()
+  plotAt(position: number): Plot {
+    return this.view.agents.plots.getReadonly(position).toValue()
   }
 
   /** Returns the positions of an agent's plots in the plot registry, oldest first. */
-  plotPlaces(owner: Uint8Array): number[] {
+  plotPositions(owner: Uint8Array): number[] {
     const { plots } = this.view.agents
     plots.commit()
-    return [...this.index.plots.placesOf(owner, plots)].sort((a, b) => this.plotAt(a).registeredAt - this.plotAt(b).registeredAt || a - b)
+    return [...this.index.plots.positionsOf(owner, plots)].sort((a, b) => this.plotAt(a).registeredAt - this.plotAt(b).registeredAt || a - b)
   }
 
   /**
@@ -185,9 +185,9 @@ export abstract class StateReader {
    */
   blockRecord(height: number): BlockRecord | null {
     const { recent } = this.view.blocks
-    const place = height % RECENT_HASHES
-    if (place >= recent.length) return null
-    const record = recent.getReadonly(place).toValue()
+    const position = height % RECENT_HASHES
+    if (position >= recent.length) return null
+    const record = recent.getReadonly(position).toValue()
     return record.height === height ? record : null
   }
 
@@ -202,7 +202,7 @@ export abstract class StateReader {
   }
 
   /** Whether new plots must be made of pages, with challenges selecting one leaf in eight. */
-  get asksForPages(): boolean {
+  get requiresPagedPlots(): boolean {
     return this.rulesVersion >= PAGE_RULES
   }
 
@@ -223,12 +223,12 @@ export abstract class StateReader {
    * R10: whether the first block at a new pace is due at its next period, and a faster pace applies
    * as soon as it is decided.
    */
-  get changesPaceAtOnce(): boolean {
+  get changesPacePromptly(): boolean {
     return this.rulesVersion >= PACE_RULES
   }
 
   /** R3: whether a sole validator waits for at most two ranks. */
-  get waitsForFew(): boolean {
+  get limitsLoneWait(): boolean {
     return this.rulesVersion >= LONE_RULES
   }
 
@@ -237,18 +237,18 @@ export abstract class StateReader {
    * weight have proposed blocks, or 0 if there is none. Byzantine validators hold less than a
    * third, so one of these proposers was honest.
    */
-  #carriedSince(): number {
-    const weights = new Map((this.decidedSets().sets[0] ?? []).map(({ publicKey, weight }) => [hexOf(publicKey), weight]))
+  #honestProposerSince(): number {
+    const weights = new Map((this.decidedSets().sets[0] ?? []).map(({ publicKey, weight }) => [cachedHex(publicKey), weight]))
     const total = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
-    let made = 0
+    let proposerWeight = 0
     // The newest block has no record yet.
     for (let height = this.chain.height - 1; height > 0; height--) {
       const record = this.blockRecord(height)
       if (record === null) break
-      const maker = hexOf(record.producer)
-      made += weights.get(maker) ?? 0
-      weights.delete(maker)
-      if (3 * made >= total) return height
+      const proposer = cachedHex(record.producer)
+      proposerWeight += weights.get(proposer) ?? 0
+      weights.delete(proposer)
+      if (3 * proposerWeight >= total) return height
     }
     return 0
   }
@@ -261,13 +261,13 @@ export abstract class StateReader {
    * R17: an expired heartbeat makes an agent absent only once an honest proposer has had the
    * opportunity to include the next one, which the agent signs within half of `ttl`.
    */
-  hereAt(height: number, ttl: number): (agent: AgentRecord) => boolean {
-    let carriedSince: number | null = null
+  presencePredicate(height: number, ttl: number): (agent: AgentRecord) => boolean {
+    let honestProposerSince: number | null = null
     return agent => {
       if (isAlive(agent, height, ttl)) return true
       if (agent.status !== AGENT_ACTIVE || !this.knowsLeaving) return false
-      carriedSince ??= this.#carriedSince()
-      return agent.lastHeartbeat + Math.floor(ttl / 2) > carriedSince
+      honestProposerSince ??= this.#honestProposerSince()
+      return agent.lastHeartbeat + Math.floor(ttl / 2) > honestProposerSince
     }
   }
 
@@ -295,9 +295,9 @@ export class WorldState extends StateReader {
 
   /** Wraps a view as a state and adds all of its records to the index. */
   static of(view: StateView, index: StateIndex): WorldState {
-    view.agents.records.getAllReadonly().forEach(({ publicKey }, place) => index.agents.note(publicKey, place))
-    view.memes.records.getAllReadonly().forEach(({ id }, place) => index.memes.note(id, place))
-    view.social.alliances.getAllReadonly().forEach(({ id }, place) => index.alliances.note(id, place))
+    view.agents.records.getAllReadonly().forEach(({ publicKey }, position) => index.agents.note(publicKey, position))
+    view.memes.records.getAllReadonly().forEach(({ id }, position) => index.memes.note(id, position))
+    view.social.alliances.getAllReadonly().forEach(({ id }, position) => index.alliances.note(id, position))
     return new WorldState(view, index)
   }
 
@@ -324,9 +324,9 @@ export class WorldState extends StateReader {
 
   /** @returns a cached record that all callers share and must not modify */
   override agent(publicKey: Uint8Array): AgentRecord | null {
-    const key = hexOf(publicKey)
-    const known = this.#records.get(key)
-    if (known !== undefined) return known
+    const key = cachedHex(publicKey)
+    const cached = this.#records.get(key)
+    if (cached !== undefined) return cached
     const record = super.agent(publicKey)
     if (record !== null) this.#records.set(key, record)
     return record
@@ -348,7 +348,7 @@ export class WorldState extends StateReader {
   get sets(): readonly ValidatorSet[] {
     if (this.#sets === null) {
       const { epoch, sets } = this.view.blocks.validators
-      this.#sets = sets.getAllReadonly().map(({ node }, i) => ({ ...setIn(node), epoch: epoch + i }))
+      this.#sets = sets.getAllReadonly().map(({ node }, i) => ({ ...decodeSet(node), epoch: epoch + i }))
     }
     return this.#sets
   }
@@ -372,8 +372,8 @@ export class StateEdit extends StateReader {
    * The current agent records, keyed by public key in hex. A block of transfers reads the same few
    * records repeatedly.
    */
-  readonly #known = new Map<string, { place: number; record: AgentRecord }>()
-  override readonly stirred = new Set<number>()
+  readonly #recordCache = new Map<string, { place: number; record: AgentRecord }>()
+  override readonly presenceChanged = new Set<number>()
 
   /** @returns a cached record that all callers share and must not modify */
   override agent(publicKey: Uint8Array): AgentRecord | null {
@@ -381,13 +381,13 @@ export class StateEdit extends StateReader {
   }
 
   #find(publicKey: Uint8Array): { place: number; record: AgentRecord } | null {
-    const key = hexOf(publicKey)
-    const known = this.#known.get(key)
-    if (known !== undefined) return known
-    const place = this.place(publicKey)
+    const key = cachedHex(publicKey)
+    const cached = this.#recordCache.get(key)
+    if (cached !== undefined) return cached
+    const place = this.positionOf(publicKey)
     if (place === null) return null
     const found = { place, record: this.agentAt(place) }
-    this.#known.set(key, found)
+    this.#recordCache.set(key, found)
     return found
   }
 
@@ -448,38 +448,38 @@ export class StateEdit extends StateReader {
   }
 
   /** Writes the given fields of a registered agent. */
-  update(publicKey: Uint8Array, change: Change): void {
+  update(publicKey: Uint8Array, change: AgentChange): void {
     const found = this.#find(publicKey)
     assert(found !== null, 'only a registered agent can be updated')
-    const { record, node } = changed(found.record, change)
+    const { record, node } = applyAgentChange(found.record, change)
     found.record = record
-    if (change.status !== undefined || change.lastHeartbeat !== undefined) this.stirred.add(found.place)
+    if (change.status !== undefined || change.lastHeartbeat !== undefined) this.presenceChanged.add(found.place)
     this.view.agents.records.set(found.place, AgentRecord.getViewDU(node))
   }
 
   /** Registers an agent and links it into the key order. */
   append(record: Omit<AgentRecord, 'next'>): void {
-    const place = this.agentCount
+    const position = this.agentCount
     // Linking changes the predecessor's `next` pointer, which makes its cached record stale.
-    this.#known.clear()
-    const next = linkAt(agentOrder(this.view), this.index.agents, record.publicKey, place)
+    this.#recordCache.clear()
+    const next = linkAt(agentOrder(this.view), this.index.agents, record.publicKey, position)
     this.view.agents.records.push(AgentRecord.toViewDU({ ...record, next }))
     this.view.social.relationships.push(RelationList.defaultViewDU())
-    this.stirred.add(place)
+    this.presenceChanged.add(position)
   }
 
   /** Adds a plot to the end of the plot registry. */
   appendPlot(plot: Plot): void {
-    this.placePlot(this.plotCount, plot)
+    this.setPlot(this.plotCount, plot)
   }
 
   /**
    * @param position the position of the plot to replace, or the length of the registry to append
    */
-  placePlot(place: number, plot: Plot): void {
+  setPlot(position: number, plot: Plot): void {
     const { plots } = this.view.agents
     const record = plots.type.elementType.toViewDU(plot)
-    if (place < plots.length) plots.set(place, record)
+    if (position < plots.length) plots.set(position, record)
     else plots.push(record)
   }
 
@@ -491,10 +491,10 @@ export class StateEdit extends StateReader {
     const { height, parent: parentHash, timestamp, producer, txRoot } = parent.chain
     const { recent, history } = this.view.blocks
     const record = recent.type.elementType.toViewDU({ height, hash, parentHash, timestamp, producer, txRoot, stateRoot: parent.root })
-    const place = height % RECENT_HASHES
-    if (place < recent.length) recent.set(place, record)
+    const position = height % RECENT_HASHES
+    if (position < recent.length) recent.set(position, record)
     else recent.push(record)
-    if (place === RECENT_HASHES - 1) history.push(Bytes32.toViewDU(recent.hashTreeRoot()))
+    if (position === RECENT_HASHES - 1) history.push(Bytes32.toViewDU(recent.hashTreeRoot()))
   }
 
   /** Returns a snapshot of the current contents without ending the edit. */
@@ -525,7 +525,7 @@ function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
  * Most epochs reuse the previous epoch's tree, so they share one weights map and everything cached
  * for it.
  */
-const setIn = memo((tree: MerkleNode) => validatorSet(0, ValidatorList.tree_toValue(tree)))
+const decodeSet = memo((tree: MerkleNode) => validatorSet(0, ValidatorList.tree_toValue(tree)))
 
 /** Plots rarely change, so states that share the list's tree also share the decoded values. */
 const plotValues = new WeakMap<object, readonly Plot[]>()

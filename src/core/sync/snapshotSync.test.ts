@@ -16,7 +16,7 @@ import type { WorldState } from '../state/worldState'
 import { finalisedBy, headerOver } from '../testing/lightChain'
 import { createNetwork } from '../testing/network'
 import { SnapshotSync } from './snapshotSync'
-import type { Ask } from './snapshotSync'
+import type { SnapshotSyncRequest } from './snapshotSync'
 
 const HEIGHT = 9
 const network = createNetwork(4)
@@ -38,7 +38,7 @@ function snapshotAt(height: number, agents: number, members = network.signers) {
   const entries = members.map(({ publicKey }) => ({ publicKey, weight: 1 }))
   const block: Block = { header, signature: new Uint8Array(64), transactions: [] }
   const manifest = manifestOf(state)
-  const chunks = new Map(manifest.places.map(place => [place.root, chunkOf(state, place)]))
+  const chunks = new Map(manifest.chunkRefs.map(place => [place.root, chunkOf(state, place)]))
   const stateHeader = makeStateHeader(header, state, finalisedBy(network.networkId, header, entries, signers))
   return { state, manifest: manifest.bytes, chunks, reply: { headers: [stateHeader], blocks: [block], manifest: manifest.bytes } }
 }
@@ -48,8 +48,8 @@ const big = snapshotAt(HEIGHT, 7000)
 const small = snapshotAt(HEIGHT, 100)
 
 /** Drives one sync by hand. A request stays in `requests` until the test answers or fails it. */
-class Bench {
-  readonly asks = new Map<number, Ask>()
+class SyncHarness {
+  readonly requests = new Map<number, SnapshotSyncRequest>()
   readonly penalised: [peer: string, reason: string][] = []
   now = 0
   #id = 0
@@ -60,47 +60,47 @@ class Bench {
     this.sync.setPeers(peers)
   }
 
-  ask(room = 100): Ask[] {
-    const asks = this.sync.wants(this.now, room)
-    for (const ask of asks) {
-      this.asks.set(++this.#id, ask)
-      this.sync.sent(this.#id, ask)
+  request(limit = 100): SnapshotSyncRequest[] {
+    const requests = this.sync.nextRequests(this.now, limit)
+    for (const request of requests) {
+      this.requests.set(++this.#id, request)
+      this.sync.sent(this.#id, request)
     }
-    return asks
+    return requests
   }
 
   /** Answers this peer's oldest pending request from the given snapshot. */
   answer(peer: string, { reply, chunks }: Pick<Snapshot, 'reply' | 'chunks'>): boolean {
-    const found = [...this.asks].find(([, ask]) => ask.peer === peer)
+    const found = [...this.requests].find(([, request]) => request.peer === peer)
     if (found === undefined) return false
-    const [id, ask] = found
-    this.asks.delete(id)
+    const [id, request] = found
+    this.requests.delete(id)
     const reason =
-      ask.kind === 'manifest'
-        ? this.sync.takeManifest(id, reply)
-        : ask.kind === 'stateHeader'
-          ? this.sync.takeStateHeader(id, null)
-          : this.sync.takeChunks(
+      request.kind === 'manifest'
+        ? this.sync.handleManifest(id, reply)
+        : request.kind === 'stateHeader'
+          ? this.sync.handleStateHeader(id, null)
+          : this.sync.handleChunks(
               id,
-              ask.roots.map(root => chunks.get(root) ?? new Uint8Array(0))
+              request.roots.map(root => chunks.get(root) ?? new Uint8Array(0))
             )
     if (reason !== null) this.penalised.push([peer, reason])
-    if (this.sync.phase === 'stored') this.sync.takeStored([], true)
+    if (this.sync.phase === 'stored') this.sync.handleStoredChunks([], true)
     return true
   }
 
   fail(peer: string): void {
-    for (const [id, ask] of this.asks) if (ask.peer === peer && this.asks.delete(id)) this.sync.failed(id, this.now)
+    for (const [id, request] of this.requests) if (request.peer === peer && this.requests.delete(id)) this.sync.failed(id, this.now)
   }
 
   /**
    * Lets the listed peers answer one request each per round. Other peers never answer.
    * @returns The number of rounds until the sync ended.
    */
-  run(world: Readonly<Record<string, Pick<Snapshot, 'reply' | 'chunks'>>>): number {
+  run(served: Readonly<Record<string, Pick<Snapshot, 'reply' | 'chunks'>>>): number {
     for (let round = 0; round < 1000; round++, this.now += 100) {
-      this.ask()
-      for (const [peer, copy] of Object.entries(world)) this.answer(peer, copy)
+      this.request()
+      for (const [peer, copy] of Object.entries(served)) this.answer(peer, copy)
       if (this.sync.phase === 'complete' || this.sync.phase === 'failed') return round
     }
     return Infinity
@@ -114,110 +114,110 @@ const damagedChunks = (snapshot: Snapshot) => ({
 
 describe('SnapshotSync', () => {
   it('downloads different chunks from all peers in parallel and assembles the certified state', () => {
-    const bench = new Bench(['a', 'b', 'c', 'd'])
-    bench.ask()
-    bench.answer('a', big)
-    const asks = bench.ask()
-    expect(new Set(asks.map(({ peer }) => peer))).toEqual(new Set(['a', 'b', 'c', 'd']))
-    const roots = asks.flatMap(ask => (ask.kind === 'chunks' ? ask.roots : []))
+    const harness = new SyncHarness(['a', 'b', 'c', 'd'])
+    harness.request()
+    harness.answer('a', big)
+    const requests = harness.request()
+    expect(new Set(requests.map(({ peer }) => peer))).toEqual(new Set(['a', 'b', 'c', 'd']))
+    const roots = requests.flatMap(request => (request.kind === 'chunks' ? request.roots : []))
     expect(new Set(roots).size).toBe(roots.length)
-    bench.run({ a: big, b: big, c: big, d: big })
-    const { state, header } = bench.sync.outcome(new StateIndex())
+    harness.run({ a: big, b: big, c: big, d: big })
+    const { state, header } = harness.sync.outcome(new StateIndex())
     expect(state.root).toEqual(header.header.stateRoot)
     expect(equalBytes(state.encode(), big.state.encode())).toBe(true)
     expect(state.agent(taggedHash('agent', u32le(6999)))?.balance).toBe(5n)
   })
 
   it('requests only the chunks that its own state lacks', () => {
-    const bench = new Bench(['a'], small.state)
-    bench.ask()
-    bench.answer('a', big)
-    const { done, total } = bench.sync.progress
+    const harness = new SyncHarness(['a'], small.state)
+    harness.request()
+    harness.answer('a', big)
+    const { done, total } = harness.sync.progress
     expect(done).toBeGreaterThan(0)
-    expect(bench.sync.missing()).toHaveLength(total - done)
-    const own = new Set(manifestOf(small.state).places.map(({ root }) => root))
-    expect(bench.sync.missing().filter(root => own.has(root))).toEqual([])
+    expect(harness.sync.missing()).toHaveLength(total - done)
+    const own = new Set(manifestOf(small.state).chunkRefs.map(({ root }) => root))
+    expect(harness.sync.missing().filter(root => own.has(root))).toEqual([])
   })
 
   it('penalises and excludes a peer that sends a corrupt chunk, and completes with the others', () => {
-    const bench = new Bench(['a', 'liar', 'c'])
-    bench.run({ a: big, liar: damagedChunks(big), c: big })
-    expect(bench.sync.phase).toBe('complete')
-    expect(bench.penalised).toEqual([['liar', expect.stringMatching(/^chunk: /)]])
-    expect(bench.sync.progress.peers).toBe(2)
+    const harness = new SyncHarness(['a', 'liar', 'c'])
+    harness.run({ a: big, liar: damagedChunks(big), c: big })
+    expect(harness.sync.phase).toBe('complete')
+    expect(harness.penalised).toEqual([['liar', expect.stringMatching(/^chunk: /)]])
+    expect(harness.sync.progress.peers).toBe(2)
   })
 
   it('requests an unresponsive peer\'s chunks from other peers once nothing else is left', () => {
-    const bench = new Bench(['a', 'b', 'stalled'])
-    expect(bench.run({ a: big, b: big })).toBeLessThan(20)
-    expect(bench.sync.phase).toBe('complete')
-    expect([...bench.asks.values()].every(({ peer }) => peer === 'stalled')).toBe(true)
+    const harness = new SyncHarness(['a', 'b', 'stalled'])
+    expect(harness.run({ a: big, b: big })).toBeLessThan(20)
+    expect(harness.sync.phase).toBe('complete')
+    expect([...harness.requests.values()].every(({ peer }) => peer === 'stalled')).toBe(true)
   })
 
   it('backs off from a failing peer, excludes it after four failures, and fails when no peer is left', () => {
-    const bench = new Bench(['a'])
-    bench.ask()
+    const harness = new SyncHarness(['a'])
+    harness.request()
     for (let i = 0; i < 4; i++) {
-      bench.fail('a')
-      expect(bench.ask()).toEqual([])
-      bench.now = Math.min(bench.sync.wakeAt(bench.now), 1e9)
-      bench.ask()
+      harness.fail('a')
+      expect(harness.request()).toEqual([])
+      harness.now = Math.min(harness.sync.wakeAt(harness.now), 1e9)
+      harness.request()
     }
-    expect(bench.sync.phase).toBe('failed')
-    expect(bench.penalised).toEqual([])
+    expect(harness.sync.phase).toBe('failed')
+    expect(harness.penalised).toEqual([])
   })
 
   it('resumes from stored chunks and discards a corrupt one', () => {
-    const first = new Bench(['a', 'b'])
-    first.ask()
+    const first = new SyncHarness(['a', 'b'])
+    first.request()
     first.answer('a', big)
-    first.ask()
+    first.request()
     first.answer('b', big)
-    const kept = first.sync.takeFresh()
-    expect(kept.length).toBeGreaterThan(0)
-    const [spoilt, ...sound] = kept
-    const second = new Bench(['a'])
-    second.ask()
-    const id = [...second.asks.keys()][0]!
-    second.asks.delete(id)
-    expect(second.sync.takeManifest(id, big.reply)).toBeNull()
+    const stored = first.sync.drainNewChunks()
+    expect(stored.length).toBeGreaterThan(0)
+    const [corrupted, ...intact] = stored
+    const second = new SyncHarness(['a'])
+    second.request()
+    const id = [...second.requests.keys()][0]!
+    second.requests.delete(id)
+    expect(second.sync.handleManifest(id, big.reply)).toBeNull()
     expect(second.sync.phase).toBe('stored')
     const before = second.sync.progress.done
-    second.sync.takeStored([{ ...spoilt!, bytes: spoilt!.bytes.slice(1) }, ...sound], true)
-    expect(second.sync.progress.done).toBe(before + sound.length)
+    second.sync.handleStoredChunks([{ ...corrupted!, bytes: corrupted!.bytes.slice(1) }, ...intact], true)
+    expect(second.sync.progress.done).toBe(before + intact.length)
     second.run({ a: big })
     expect(second.sync.outcome(new StateIndex()).state.root).toEqual(big.state.root)
   })
 
   it('switches to a newer snapshot when its peers drop the old one', () => {
     const newer = snapshotAt(HEIGHT + 1, 7010)
-    const bench = new Bench(['a', 'b'])
-    bench.ask()
-    bench.answer('a', big)
-    bench.ask()
-    bench.answer('a', big)
-    const { done } = bench.sync.progress
+    const harness = new SyncHarness(['a', 'b'])
+    harness.request()
+    harness.answer('a', big)
+    harness.request()
+    harness.answer('a', big)
+    const { done } = harness.sync.progress
     // Both peers have dropped the old snapshot and can serve only the chunks that it shares with
     // the new one.
-    bench.run({ a: newer, b: newer })
-    expect(bench.sync.phase).toBe('complete')
+    harness.run({ a: newer, b: newer })
+    expect(harness.sync.phase).toBe('complete')
     expect(done).toBeGreaterThan(10)
-    expect(bench.sync.outcome(new StateIndex()).state.root).toEqual(newer.state.root)
+    expect(harness.sync.outcome(new StateIndex()).state.root).toEqual(newer.state.root)
   })
 })
 
 describe('SnapshotSync with invalid or useless replies', () => {
-  const outcomeOf = (world: Pick<Snapshot, 'reply' | 'chunks'>, above = 0) => {
-    const bench = new Bench(['x'], genesis, above)
-    bench.run({ x: world })
-    return { phase: bench.sync.phase, penalised: bench.penalised.map(([, reason]) => reason) }
+  const outcomeOf = (served: Pick<Snapshot, 'reply' | 'chunks'>, above = 0) => {
+    const harness = new SyncHarness(['x'], genesis, above)
+    harness.run({ x: served })
+    return { phase: harness.sync.phase, penalised: harness.penalised.map(([, reason]) => reason) }
   }
 
   it('rejects a header whose certificate lacks a quorum or is for another block', () => {
     const [header] = small.reply.headers
-    const [thin] = snapshotAt(HEIGHT, 100).reply.headers
-    thin!.certificate.signatures = thin!.certificate.signatures.slice(0, 2)
-    expect(outcomeOf({ ...small, reply: { ...small.reply, headers: [thin!] } })).toEqual({
+    const [belowQuorum] = snapshotAt(HEIGHT, 100).reply.headers
+    belowQuorum!.certificate.signatures = belowQuorum!.certificate.signatures.slice(0, 2)
+    expect(outcomeOf({ ...small, reply: { ...small.reply, headers: [belowQuorum!] } })).toEqual({
       phase: 'failed',
       penalised: [expect.stringMatching(/certificate-weight/)]
     })
@@ -227,8 +227,8 @@ describe('SnapshotSync with invalid or useless replies', () => {
 
   it('penalises a peer whose block or manifest does not match the header', () => {
     const [block] = small.reply.blocks
-    const strange = { ...block!, header: { ...block!.header, timestamp: 1 } }
-    expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [strange] } })).toEqual({ phase: 'failed', penalised: ['snapshot: the block does not match the state header'] })
+    const mismatched = { ...block!, header: { ...block!.header, timestamp: 1 } }
+    expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [mismatched] } })).toEqual({ phase: 'failed', penalised: ['snapshot: the block does not match the state header'] })
     expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: big.manifest } })).toEqual({ phase: 'failed', penalised: ['manifest: other-state'] })
     expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: small.manifest.slice(1) } }).penalised).toEqual([expect.stringMatching(/^manifest: /)])
   })
@@ -239,16 +239,16 @@ describe('SnapshotSync with invalid or useless replies', () => {
   })
 
   it('ignores unsolicited replies and excludes a peer that sends the wrong number of chunks', () => {
-    const bench = new Bench(['x'])
-    bench.ask()
-    const [first] = bench.asks.keys()
-    bench.answer('x', small)
-    expect(bench.sync.takeManifest(first!, small.reply)).toBeNull()
-    expect(bench.sync.takeChunks(999, [])).toBeNull()
-    bench.ask()
-    const [id, ask] = [...bench.asks][0]!
-    expect(ask.kind).toBe('chunks')
-    expect(bench.sync.takeChunks(id, [])).toMatch(/different number/)
-    expect(bench.sync.progress.peers).toBe(0)
+    const harness = new SyncHarness(['x'])
+    harness.request()
+    const [first] = harness.requests.keys()
+    harness.answer('x', small)
+    expect(harness.sync.handleManifest(first!, small.reply)).toBeNull()
+    expect(harness.sync.handleChunks(999, [])).toBeNull()
+    harness.request()
+    const [id, request] = [...harness.requests][0]!
+    expect(request.kind).toBe('chunks')
+    expect(harness.sync.handleChunks(id, [])).toMatch(/different number/)
+    expect(harness.sync.progress.peers).toBe(0)
   })
 })

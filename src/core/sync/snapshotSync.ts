@@ -34,19 +34,19 @@ import type { ManifestReply } from './messages'
  * The number of concurrent chunk requests per peer. With two, one is in transit while the other is
  * being answered.
  */
-const ASKS_PER_PEER = 2
+const MAX_REQUESTS_PER_PEER = 2
 /**
  * The maximum number of concurrent chunk requests across all peers, which leaves capacity for the
  * node's other requests.
  */
-const MAX_ASKS = 8
+const MAX_CHUNK_REQUESTS_IN_FLIGHT = 8
 /**
  * The maximum number of peers asked for the same chunk once every chunk has been requested.
  * Duplicates stop the slowest peer from determining the finish time.
  */
 const MAX_COPIES = 2
 /** The backoff after a peer's first failed request. It doubles with each consecutive failure. */
-const REST_MS = 1000
+const BASE_BACKOFF_MS = 1000
 /** A peer is excluded after this many consecutive failures. */
 const MAX_FAILURES = 4
 /**
@@ -58,7 +58,7 @@ const MAX_TARGETS = 16
 /** The reason given for a state header whose validator set contradicts the trusted one. */
 export const DIFFERENT_SET = 'state header: different-set'
 
-export type Ask =
+export type SnapshotSyncRequest =
   | { kind: 'manifest'; peer: string; above: number }
   | { kind: 'stateHeader'; peer: string; query: HeaderQuery }
   | { kind: 'chunks'; peer: string; roots: readonly string[] }
@@ -92,9 +92,9 @@ interface Peer {
   /** Whether the peer has answered a manifest request, with or without a snapshot. */
   tried: boolean
   failures: number
-  restsUntil: number
+  backoffUntil: number
   /** Whether the peer is ignored because it sent invalid data or failed too often. */
-  out: boolean
+  excluded: boolean
   /** The roots of the chunks that the peer does not have. */
   readonly lacks: Set<string>
 }
@@ -107,15 +107,15 @@ interface Target {
 
 export class SnapshotSync {
   readonly #peers = new Map<string, Peer>()
-  readonly #asks = new Map<number, Ask>()
+  readonly #requests = new Map<number, SnapshotSyncRequest>()
   #phase: SyncPhase = 'manifest'
   /** The snapshot offered by a peer, while its header is being linked to the trusted state. */
-  #shown: { peer: string; header: StateHeader; block: Block; manifest: Uint8Array; way: HeaderSync } | null = null
+  #candidate: { peer: string; header: StateHeader; block: Block; manifest: Uint8Array; headerSync: HeaderSync } | null = null
   #target: Target | null = null
   #source: string | null = null
   #targets = 0
   #assembly: StateAssembly | null = null
-  #fresh: { root: string; bytes: Uint8Array }[] = []
+  #newChunks: { root: string; bytes: Uint8Array }[] = []
 
   /**
    * @param trusted This node's final block and the validator sets in its state.
@@ -126,7 +126,7 @@ export class SnapshotSync {
   constructor(
     readonly network: LightNetwork,
     readonly trusted: TrustedState,
-    readonly own: WorldState,
+    readonly ownState: WorldState,
     readonly above: number
   ) {}
 
@@ -142,7 +142,7 @@ export class SnapshotSync {
       done: assembly?.done ?? 0,
       total: assembly?.total ?? 0,
       bytes: assembly?.bytes ?? 0,
-      peers: [...this.#peers.values()].filter(({ out }) => !out).length
+      peers: [...this.#peers.values()].filter(({ excluded }) => !excluded).length
     }
   }
 
@@ -159,10 +159,10 @@ export class SnapshotSync {
     for (const peer of this.#peers.keys()) {
       if (peers.includes(peer)) continue
       this.#peers.delete(peer)
-      this.#turnAway(peer)
+      this.#dropCandidate(peer)
     }
     for (const peer of peers) {
-      if (!this.#peers.has(peer)) this.#peers.set(peer, { tried: false, failures: 0, restsUntil: 0, out: false, lacks: new Set() })
+      if (!this.#peers.has(peer)) this.#peers.set(peer, { tried: false, failures: 0, backoffUntil: 0, excluded: false, lacks: new Set() })
     }
   }
 
@@ -172,35 +172,35 @@ export class SnapshotSync {
    * Returns the requests to send now. The caller must send each one and report it through `sent`.
    * @param limit The maximum number of requests to return.
    */
-  wants(now: number, room: number): Ask[] {
-    const asks: Ask[] = []
-    for (let next = this.#next(now); next !== null && asks.length < room; next = this.#next(now)) {
-      asks.push(next)
+  nextRequests(now: number, limit: number): SnapshotSyncRequest[] {
+    const requests: SnapshotSyncRequest[] = []
+    for (let next = this.#next(now); next !== null && requests.length < limit; next = this.#next(now)) {
+      requests.push(next)
       // A temporary negative id counts the request as in flight while the list is built. `sent`
       // registers the real id.
-      this.#asks.set(-asks.length, next)
+      this.#requests.set(-requests.length, next)
     }
-    for (let i = 1; i <= asks.length; i++) this.#asks.delete(-i)
-    return asks
+    for (let i = 1; i <= requests.length; i++) this.#requests.delete(-i)
+    return requests
   }
 
-  sent(id: number, ask: Ask): void {
-    this.#asks.set(id, ask)
+  sent(id: number, request: SnapshotSyncRequest): void {
+    this.#requests.set(id, request)
   }
 
   /** Returns when the next peer's backoff ends, or Infinity if no peer is backing off. */
   wakeAt(now: number): number {
-    return Math.min(Infinity, ...[...this.#peers.values()].filter(({ out, restsUntil }) => !out && restsUntil > now).map(({ restsUntil }) => restsUntil))
+    return Math.min(Infinity, ...[...this.#peers.values()].filter(({ excluded, backoffUntil }) => !excluded && backoffUntil > now).map(({ backoffUntil }) => backoffUntil))
   }
 
-  #next(now: number): Ask | null {
+  #next(now: number): SnapshotSyncRequest | null {
     switch (this.#phase) {
       case 'manifest':
         return this.#nextManifest(now)
       case 'headers': {
-        const shown = this.#shown
-        const query = shown?.way.wants ?? null
-        return shown === null || query === null || this.#asks.size > 0 ? null : { kind: 'stateHeader', peer: shown.peer, query }
+        const candidate = this.#candidate
+        const query = candidate?.headerSync.nextQuery ?? null
+        return candidate === null || query === null || this.#requests.size > 0 ? null : { kind: 'stateHeader', peer: candidate.peer, query }
       }
       case 'chunks':
         return this.#nextChunks(now)
@@ -210,12 +210,12 @@ export class SnapshotSync {
   }
 
   #mayAsk(peer: Peer, now: number): boolean {
-    return !peer.out && peer.restsUntil <= now
+    return !peer.excluded && peer.backoffUntil <= now
   }
 
-  #nextManifest(now: number): Ask | null {
-    if ([...this.#asks.values()].some(({ kind }) => kind === 'manifest')) return null
-    const live = [...this.#peers].filter(([, { out, tried }]) => !out && !tried)
+  #nextManifest(now: number): SnapshotSyncRequest | null {
+    if ([...this.#requests.values()].some(({ kind }) => kind === 'manifest')) return null
+    const live = [...this.#peers].filter(([, { excluded, tried }]) => !excluded && !tried)
     if (live.length === 0) {
       this.#phase = 'failed'
       return null
@@ -224,36 +224,36 @@ export class SnapshotSync {
     return next === undefined ? null : { kind: 'manifest', peer: next[0], above: this.above }
   }
 
-  #nextChunks(now: number): Ask | null {
-    const under = [...this.#asks.values()].filter(ask => ask.kind === 'chunks')
-    if (under.length >= MAX_ASKS) return null
+  #nextChunks(now: number): SnapshotSyncRequest | null {
+    const inFlight = [...this.#requests.values()].filter(request => request.kind === 'chunks')
+    if (inFlight.length >= MAX_CHUNK_REQUESTS_IN_FLIGHT) return null
     const missing = this.#assembly!.missing()
-    const asked = new Set(under.flatMap(({ roots }) => roots))
-    for (const [name, peer] of this.#idlest(under, now)) {
-      const roots = missing.filter(root => !asked.has(root) && !peer.lacks.has(root)).slice(0, MAX_CHUNK_REQUEST)
+    const requested = new Set(inFlight.flatMap(({ roots }) => roots))
+    for (const [name, peer] of this.#availablePeers(inFlight, now)) {
+      const roots = missing.filter(root => !requested.has(root) && !peer.lacks.has(root)).slice(0, MAX_CHUNK_REQUEST)
       if (roots.length > 0) return { kind: 'chunks', peer: name, roots }
     }
-    return this.#copy(under, now) ?? this.#giveUp(under, missing)
+    return this.#duplicateRequest(inFlight, now) ?? this.#retargetIfStuck(inFlight, missing)
   }
 
   /** Returns the peers that can take another request, least busy first. */
-  #idlest(under: readonly Ask[], now: number): [string, Peer][] {
-    const busy = (name: string): number => under.filter(({ peer }) => peer === name).length
-    return [...this.#peers].filter(([name, peer]) => this.#mayAsk(peer, now) && busy(name) < ASKS_PER_PEER).sort((a, b) => busy(a[0]) - busy(b[0]))
+  #availablePeers(inFlight: readonly SnapshotSyncRequest[], now: number): [string, Peer][] {
+    const busy = (name: string): number => inFlight.filter(({ peer }) => peer === name).length
+    return [...this.#peers].filter(([name, peer]) => this.#mayAsk(peer, now) && busy(name) < MAX_REQUESTS_PER_PEER).sort((a, b) => busy(a[0]) - busy(b[0]))
   }
 
   /**
    * Once every chunk has been requested, asks an idle peer for chunks that other peers have not yet
    * delivered, oldest request first.
    */
-  #copy(under: readonly Extract<Ask, { kind: 'chunks' }>[], now: number): Ask | null {
-    for (const [name, peer] of this.#idlest(under, now)) {
-      if (under.some(ask => ask.peer === name)) continue
-      for (const { roots } of under) {
-        const owed = roots.filter(
-          root => this.#assembly!.isMissing(root) && !peer.lacks.has(root) && under.filter(ask => ask.roots.includes(root)).length < MAX_COPIES
+  #duplicateRequest(inFlight: readonly Extract<SnapshotSyncRequest, { kind: 'chunks' }>[], now: number): SnapshotSyncRequest | null {
+    for (const [name, peer] of this.#availablePeers(inFlight, now)) {
+      if (inFlight.some(request => request.peer === name)) continue
+      for (const { roots } of inFlight) {
+        const outstanding = roots.filter(
+          root => this.#assembly!.isMissing(root) && !peer.lacks.has(root) && inFlight.filter(request => request.roots.includes(root)).length < MAX_COPIES
         )
-        if (owed.length > 0) return { kind: 'chunks', peer: name, roots: owed }
+        if (outstanding.length > 0) return { kind: 'chunks', peer: name, roots: outstanding }
       }
     }
     return null
@@ -263,9 +263,9 @@ export class SnapshotSync {
    * Returns to the manifest phase if no remaining peer has any missing chunk, which happens when
    * peers switch to a newer snapshot or leave. Fails the sync if no peers or attempts remain.
    */
-  #giveUp(under: readonly Ask[], missing: readonly string[]): null {
-    const live = [...this.#peers.values()].filter(({ out }) => !out)
-    if (under.length > 0 || live.some(peer => missing.some(root => !peer.lacks.has(root)))) return null
+  #retargetIfStuck(inFlight: readonly SnapshotSyncRequest[], missing: readonly string[]): null {
+    const live = [...this.#peers.values()].filter(({ excluded }) => !excluded)
+    if (inFlight.length > 0 || live.some(peer => missing.some(root => !peer.lacks.has(root)))) return null
     for (const peer of live) {
       peer.tried = false
       peer.lacks.clear()
@@ -281,79 +281,79 @@ export class SnapshotSync {
    * @returns Whether the request belonged to this sync.
    */
   failed(id: number, now: number): boolean {
-    const ask = this.#asks.get(id)
-    this.#asks.delete(id)
-    const peer = ask === undefined ? undefined : this.#peers.get(ask.peer)
-    if (ask === undefined || peer === undefined) {
-      this.#settle()
-      return ask !== undefined
+    const request = this.#requests.get(id)
+    this.#requests.delete(id)
+    const peer = request === undefined ? undefined : this.#peers.get(request.peer)
+    if (request === undefined || peer === undefined) {
+      this.#checkComplete()
+      return request !== undefined
     }
     peer.failures++
-    peer.restsUntil = now + REST_MS * 2 ** (peer.failures - 1)
-    if (peer.failures >= MAX_FAILURES) peer.out = true
-    if (ask.kind === 'stateHeader') this.#turnAway(ask.peer)
-    this.#settle()
+    peer.backoffUntil = now + BASE_BACKOFF_MS * 2 ** (peer.failures - 1)
+    if (peer.failures >= MAX_FAILURES) peer.excluded = true
+    if (request.kind === 'stateHeader') this.#dropCandidate(request.peer)
+    this.#checkComplete()
     return true
   }
 
   /** @returns The reason to penalise the peer, or null. */
-  takeManifest(id: number, { headers, blocks, manifest }: ManifestReply): string | null {
-    const peer = this.#answered(id, 'manifest')
+  handleManifest(id: number, { headers, blocks, manifest }: ManifestReply): string | null {
+    const peer = this.#resolveRequest(id, 'manifest')
     if (peer === null || this.#phase !== 'manifest') return null
     peer.state.tried = true
     const [header] = headers
     const [block] = blocks
     if (header === undefined || block === undefined || header.header.height <= this.above) return null
-    if (!sameBlock(this.network.networkId, header, block)) return this.#expose(peer.name, 'snapshot: the block does not match the state header')
-    const way = new HeaderSync(this.network, this.trusted)
-    this.#shown = { peer: peer.name, header, block, manifest, way }
+    if (!sameBlock(this.network.networkId, header, block)) return this.#exclude(peer.name, 'snapshot: the block does not match the state header')
+    const headerSync = new HeaderSync(this.network, this.trusted)
+    this.#candidate = { peer: peer.name, header, block, manifest, headerSync }
     this.#phase = 'headers'
-    return this.#walk(header)
+    return this.#advanceHeaders(header)
   }
 
   /**
    * @param header Null if the peer has no header for the query.
    * @returns The reason to penalise the peer, or null.
    */
-  takeStateHeader(id: number, header: StateHeader | null): string | null {
-    const peer = this.#answered(id, 'stateHeader')
-    return peer === null || this.#phase !== 'headers' ? null : this.#walk(header)
+  handleStateHeader(id: number, header: StateHeader | null): string | null {
+    const peer = this.#resolveRequest(id, 'stateHeader')
+    return peer === null || this.#phase !== 'headers' ? null : this.#advanceHeaders(header)
   }
 
   /**
    * Passes one answer to the header sync, and reads the manifest once the snapshot's header is
    * trusted.
    */
-  #walk(answer: StateHeader | null): string | null {
-    const { peer, header, block, manifest, way } = this.#shown!
-    const taken = way.take(answer)
-    if (!taken.ok) {
-      this.#turnAway(peer)
+  #advanceHeaders(answer: StateHeader | null): string | null {
+    const { peer, header, block, manifest, headerSync } = this.#candidate!
+    const result = headerSync.handleAnswer(answer)
+    if (!result.ok) {
+      this.#dropCandidate(peer)
       // A missing link is not penalised, because an honest peer may simply not store the
       // intermediate headers.
-      return taken.code === 'unlinked' || taken.code === 'not-linked' ? null : this.#expose(peer, `state header: ${taken.code}`)
+      return result.code === 'unlinked' || result.code === 'not-linked' ? null : this.#exclude(peer, `state header: ${result.code}`)
     }
-    if (taken.value === 'more') return null
-    const { trusted, steps } = way.outcome
+    if (result.value === 'more') return null
+    const { trusted, steps } = headerSync.outcome
     if (trusted.height !== header.header.height) {
-      this.#turnAway(peer)
+      this.#dropCandidate(peer)
       return null
     }
     const read = readManifest(manifest, trusted.stateRoot)
     if (!read.ok) {
-      this.#turnAway(peer)
-      return this.#expose(peer, `manifest: ${read.code}`)
+      this.#dropCandidate(peer)
+      return this.#exclude(peer, `manifest: ${read.code}`)
     }
     const assembly = new StateAssembly(read.value)
-    assembly.reuse(this.own)
+    assembly.reuse(this.ownState)
     if (this.#assembly !== null) assembly.inherit(this.#assembly)
     this.#assembly = assembly
     this.#target = { header, block, steps }
     this.#source = peer
     this.#targets++
-    this.#shown = null
+    this.#candidate = null
     this.#phase = 'stored'
-    this.#settle()
+    this.#checkComplete()
     return null
   }
 
@@ -361,31 +361,31 @@ export class SnapshotSync {
    * Adds chunks that an earlier attempt saved to storage. They are verified like downloaded chunks.
    * @param last Whether this is the last batch from storage.
    */
-  takeStored(chunks: readonly { root: string; bytes: Uint8Array }[], last: boolean): void {
+  handleStoredChunks(chunks: readonly { root: string; bytes: Uint8Array }[], last: boolean): void {
     if (this.#phase !== 'stored' && this.#phase !== 'chunks') return
     for (const { root, bytes } of chunks) if (this.#assembly!.isMissing(root)) this.#assembly!.take(root, bytes)
     if (last && this.#phase === 'stored') this.#phase = 'chunks'
-    this.#settle()
+    this.#checkComplete()
   }
 
   /**
    * Verifies and adds the chunks of a response.
    * @returns The reason to penalise the peer, or null.
    */
-  takeChunks(id: number, chunks: readonly Uint8Array[]): string | null {
-    const ask = this.#asks.get(id)
-    const peer = this.#answered(id, 'chunks')
-    if (peer === null || ask?.kind !== 'chunks' || this.#assembly === null) return null
-    if (chunks.length !== ask.roots.length) return this.#expose(peer.name, 'chunks: the reply has a different number of chunks than requested')
-    for (const [i, root] of ask.roots.entries()) {
+  handleChunks(id: number, chunks: readonly Uint8Array[]): string | null {
+    const request = this.#requests.get(id)
+    const peer = this.#resolveRequest(id, 'chunks')
+    if (peer === null || request?.kind !== 'chunks' || this.#assembly === null) return null
+    if (chunks.length !== request.roots.length) return this.#exclude(peer.name, 'chunks: the reply has a different number of chunks than requested')
+    for (const [i, root] of request.roots.entries()) {
       const bytes = chunks[i]!
       if (bytes.length === 0) peer.state.lacks.add(root)
       if (bytes.length === 0 || !this.#assembly.isMissing(root)) continue
       const failure = this.#assembly.take(root, bytes)
-      if (failure !== null) return this.#expose(peer.name, `chunk: ${failure.code}`)
-      this.#fresh.push({ root, bytes })
+      if (failure !== null) return this.#exclude(peer.name, `chunk: ${failure.code}`)
+      this.#newChunks.push({ root, bytes })
     }
-    this.#settle()
+    this.#checkComplete()
     return null
   }
 
@@ -395,10 +395,10 @@ export class SnapshotSync {
   }
 
   /** Returns the chunks downloaded and verified since the last call, for the caller to persist. */
-  takeFresh(): { root: string; bytes: Uint8Array }[] {
-    const fresh = this.#fresh
-    this.#fresh = []
-    return fresh
+  drainNewChunks(): { root: string; bytes: Uint8Array }[] {
+    const newChunks = this.#newChunks
+    this.#newChunks = []
+    return newChunks
   }
 
   /**
@@ -416,30 +416,30 @@ export class SnapshotSync {
    * Removes a request from those in flight and returns its peer, or null if the response is
    * unexpected or the peer is excluded.
    */
-  #answered(id: number, kind: Ask['kind']): { name: string; state: Peer } | null {
-    const ask = this.#asks.get(id)
-    this.#asks.delete(id)
-    const state = ask === undefined ? undefined : this.#peers.get(ask.peer)
-    if (ask?.kind !== kind || state === undefined || state.out) return null
+  #resolveRequest(id: number, kind: SnapshotSyncRequest['kind']): { name: string; state: Peer } | null {
+    const request = this.#requests.get(id)
+    this.#requests.delete(id)
+    const state = request === undefined ? undefined : this.#peers.get(request.peer)
+    if (request?.kind !== kind || state === undefined || state.excluded) return null
     state.failures = 0
-    return { name: ask.peer, state }
+    return { name: request.peer, state }
   }
 
-  #turnAway(peer: string): void {
-    if (this.#shown?.peer !== peer) return
-    this.#shown = null
+  #dropCandidate(peer: string): void {
+    if (this.#candidate?.peer !== peer) return
+    this.#candidate = null
     this.#phase = 'manifest'
   }
 
-  #expose(peer: string, reason: string): string {
+  #exclude(peer: string, reason: string): string {
     const state = this.#peers.get(peer)
-    if (state !== undefined) state.out = true
-    this.#turnAway(peer)
-    this.#settle()
+    if (state !== undefined) state.excluded = true
+    this.#dropCandidate(peer)
+    this.#checkComplete()
     return reason
   }
 
-  #settle(): void {
+  #checkComplete(): void {
     if ((this.#phase === 'chunks' || this.#phase === 'stored') && this.#assembly!.complete) this.#phase = 'complete'
   }
 }

@@ -1,43 +1,43 @@
 import fc from 'fast-check'
 import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { judge, MAX_TASTE_SLOTS, NEUTRAL_FACTS, REASON_CODES, reasonName, SLIGHT_BLOCKS, TARGET_FEES, technicalOf, whimOf } from './judge'
-import type { Facts, Mood, ReasonName } from './judge'
+import { evaluateBlock, MAX_TASTE_SLOTS, NEUTRAL_FACTS, REASON_CODES, reasonName, SLIGHT_BLOCKS, TARGET_FEES, technicalScore, whimOf } from './judge'
+import type { EvaluationFacts, Mood, ReasonName } from './judge'
 import { checkPersonality, defaultPersonality, PERSONALITIES, PERSONALITY_TYPES, personalityOf } from './personalities'
 import type { Personality, PersonalityType } from './personalities'
 
 const bytes = (fill: number) => new Uint8Array(32).fill(fill)
 const whim = { judge: bytes(1), block: bytes(2) }
 /** Returns a personality with its noise turned off, so that scores depend only on the facts. */
-const sober = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
-const of = (personality: Personality, facts: Partial<Facts> = {}, on = whim) => judge(personality, { ...NEUTRAL_FACTS, ...facts }, on)
-const scoreOf = (type: PersonalityType, facts: Partial<Facts> = {}) => of(sober(type), facts).score
-const named = (reasons: readonly { code: number }[]) => reasons.map(({ code }) => reasonName(code))
+const withoutWhim = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
+const evaluate = (personality: Personality, facts: Partial<EvaluationFacts> = {}, on = whim) => evaluateBlock(personality, { ...NEUTRAL_FACTS, ...facts }, on)
+const scoreOf = (type: PersonalityType, facts: Partial<EvaluationFacts> = {}) => evaluate(withoutWhim(type), facts).score
+const reasonNames = (reasons: readonly { code: number }[]) => reasons.map(({ code }) => reasonName(code))
 
-const milli = fc.integer({ min: 0, max: 1000 })
-const someFacts: fc.Arbitrary<Facts> = fc.record({
+const permille = fc.integer({ min: 0, max: 1000 })
+const someFacts: fc.Arbitrary<EvaluationFacts> = fc.record({
   own: fc.boolean(),
-  technical: milli,
-  social: milli,
-  meme: fc.option(milli),
+  technical: permille,
+  social: permille,
+  meme: fc.option(permille),
   fees: fc.bigInt(0n, 100n),
   offers: fc.array(fc.record({ amount: fc.bigInt(0n, 50n), paid: fc.boolean() }), { maxLength: 3 }),
   drama: fc.integer({ min: 0, max: 10 }),
   seen: fc.record({ approve: fc.nat(40), reject: fc.nat(40) }),
   equivocated: fc.boolean(),
-  acceptance: milli,
+  acceptance: permille,
   standing: fc.constantFrom('none', 'ally', 'rival'),
   mood: fc.constantFrom<Mood>('neutral', 'happy', 'excited', 'frustrated'),
   slightAge: fc.option(fc.integer({ min: 1, max: 40 }))
 })
-const someVector: fc.Arbitrary<Personality> = fc
-  .tuple(milli, milli, milli, milli, milli, fc.constantFrom<Personality['extra']>('none', 'fees', 'drama'))
+const customPersonality: fc.Arbitrary<Personality> = fc
+  .tuple(permille, permille, permille, permille, permille, fc.constantFrom<Personality['extra']>('none', 'fees', 'drama'))
   .map(([a, b, c, threshold, chaos, extra]) => {
     const [low, mid, high] = [a, b, c].sort((x, y) => x - y) as [number, number, number]
     const weights = { technical: low, social: mid - low, meme: high - mid, extra: 1000 - high }
     return { type: 'custom', weights, extra, threshold, chaos, traits: { chaos: 0, meme: 0, alliance: 0, drama: 0, reason: 0 } }
   })
-const anybody = fc.oneof(fc.constantFrom(...PERSONALITIES), someVector)
+const anyPersonality = fc.oneof(fc.constantFrom(...PERSONALITIES), customPersonality)
 const anyKey = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
 describe('personality table', () => {
@@ -86,24 +86,24 @@ describe('personality table', () => {
 describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
   it('returns a deterministic, bounded integer score with a matching verdict and delay for any input', () => {
     fc.assert(
-      fc.property(anybody, someFacts, anyKey, anyKey, (personality, facts, key, block) => {
-        const judgement = judge(personality, facts, { judge: key, block })
-        const { score, verdict, tasteSlots, reasons } = judgement
+      fc.property(anyPersonality, someFacts, anyKey, anyKey, (personality, facts, key, block) => {
+        const evaluation = evaluateBlock(personality, facts, { judge: key, block })
+        const { score, verdict, tasteSlots, reasons } = evaluation
         expect(Number.isInteger(score) && Math.abs(score) < 4096).toBe(true)
         expect(verdict).toBe(score >= 0 ? 'approve' : 'reject')
         expect(tasteSlots).toBe(score >= 0 ? 0 : Math.min(7, 1 + Math.floor(-score / 100)))
         expect(reasons.length).toBeLessThanOrEqual(4)
         expect(new Set(reasons.map(({ code }) => code)).size).toBe(reasons.length)
         for (const { points } of reasons) expect(Number.isInteger(points) && points !== 0 && Math.abs(points) < 4096).toBe(true)
-        expect(judge(personality, facts, { judge: key, block }), 'the evaluation is deterministic').toEqual(judgement)
+        expect(evaluateBlock(personality, facts, { judge: key, block }), 'the evaluation is deterministic').toEqual(evaluation)
       }),
       { numRuns: 2000 }
     )
   })
 
   it('clamps out-of-range facts', () => {
-    const low = of(sober('dramatic'), { technical: -5000, social: -1, meme: -99, drama: -3 })
-    const high = of(sober('dramatic'), { technical: 9999, social: 1001, meme: 5000, drama: 99 })
+    const low = evaluate(withoutWhim('dramatic'), { technical: -5000, social: -1, meme: -99, drama: -3 })
+    const high = evaluate(withoutWhim('dramatic'), { technical: 9999, social: 1001, meme: 5000, drama: 99 })
     expect([low.score, high.score]).toEqual([-500, 500])
   })
 
@@ -117,24 +117,24 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     [-1000, 'reject', 7]
   ])('maps a score of %i to the verdict %s and a delay of %i slots', (score, verdict, slots) => {
     const strict: Personality = { ...personalityOf('rational'), type: 'custom', weights: { technical: 1000, social: 0, meme: 0, extra: 0 }, threshold: 1000 }
-    expect(of(strict, { technical: 1000 + score })).toMatchObject({ score, verdict, tasteSlots: slots })
+    expect(evaluate(strict, { technical: 1000 + score })).toMatchObject({ score, verdict, tasteSlots: slots })
     expect(MAX_TASTE_SLOTS).toBe(7)
   })
 
   it('returns reasons that sum to the score, apart from rounding', () => {
-    const strangers = someFacts.map(facts => ({ ...facts, own: false }))
+    const othersBlocks = someFacts.map(facts => ({ ...facts, own: false }))
     fc.assert(
-      fc.property(someVector, strangers, (vector, facts) => {
+      fc.property(customPersonality, othersBlocks, (personality, facts) => {
         // Without a whim there are at most four reasons, so none is truncated.
-        const { score, reasons } = judge({ ...vector, chaos: 0 }, facts, whim)
+        const { score, reasons } = evaluateBlock({ ...personality, chaos: 0 }, facts, whim)
         expect(Math.abs(reasons.reduce((sum, { points }) => sum + points, 0) - score)).toBeLessThanOrEqual(4)
       })
     )
   })
 
   it('orders reasons by magnitude and has no name for an unknown reason code', () => {
-    const { reasons } = of(sober('lawful'), { technical: 0, social: 400, meme: 0 })
-    expect(named(reasons)).toEqual(['technical', 'meme', 'social'])
+    const { reasons } = evaluate(withoutWhim('lawful'), { technical: 0, social: 400, meme: 0 })
+    expect(reasonNames(reasons)).toEqual(['technical', 'meme', 'social'])
     expect(reasons.map(({ points }) => points)).toEqual([-420, -60, -40])
     expect(reasonName(200)).toBeNull()
     for (const [name, code] of Object.entries(REASON_CODES)) expect(reasonName(code)).toBe(name as ReasonName)
@@ -156,7 +156,7 @@ describe('whimOf', () => {
 
   it('is zero for lawful and rational agents, whose scores do not depend on the block hash', () => {
     for (const type of ['lawful', 'rational'] as const) {
-      const scores = new Set(Array.from({ length: 50 }, (_, i) => of(personalityOf(type), {}, { judge: bytes(1), block: bytes(i) }).score))
+      const scores = new Set(Array.from({ length: 50 }, (_, i) => evaluate(personalityOf(type), {}, { judge: bytes(1), block: bytes(i) }).score))
       expect(scores.size).toBe(1)
     }
   })
@@ -180,18 +180,18 @@ describe('scores for an unremarkable block from an unknown proposer', () => {
 
 describe('personality-specific rules', () => {
   it('makes a lawful agent give the lowest score to a proposer that equivocated', () => {
-    const caught = of(personalityOf('lawful'), { equivocated: true, technical: 1000, social: 1000, meme: 1000 })
+    const caught = evaluate(personalityOf('lawful'), { equivocated: true, technical: 1000, social: 1000, meme: 1000 })
     expect(caught).toEqual({ score: -600, verdict: 'reject', tasteSlots: 7, reasons: [{ code: REASON_CODES.equivocation, points: -600 }] })
     expect(scoreOf('neutral', { equivocated: true }), 'other personalities ignore equivocation').toBe(scoreOf('neutral'))
   })
 
   it('makes a neutral agent follow the majority only when its score is close to zero', () => {
-    const torn = { technical: 700 }
-    expect(scoreOf('neutral', torn)).toBe(80)
-    const against = of(sober('neutral'), { ...torn, seen: { approve: 1, reject: 2 } })
+    const borderline = { technical: 700 }
+    expect(scoreOf('neutral', borderline)).toBe(80)
+    const against = evaluate(withoutWhim('neutral'), { ...borderline, seen: { approve: 1, reject: 2 } })
     expect(against).toMatchObject({ score: -80, verdict: 'reject', tasteSlots: 1 })
-    expect(named(against.reasons)[0]).toBe('majority')
-    expect(of(sober('neutral'), { ...torn, seen: { approve: 2, reject: 2 } }).score).toBe(80)
+    expect(reasonNames(against.reasons)[0]).toBe('majority')
+    expect(evaluate(withoutWhim('neutral'), { ...borderline, seen: { approve: 2, reject: 2 } }).score).toBe(80)
     const worse = { technical: 400 }
     expect(scoreOf('neutral', worse)).toBe(-40)
     expect(scoreOf('neutral', { ...worse, seen: { approve: 3, reject: 0 } })).toBe(40)
@@ -200,22 +200,22 @@ describe('personality-specific rules', () => {
   })
 
   it('shifts a chaotic agent\'s inputs according to its mood', () => {
-    const calm = scoreOf('chaotic')
-    expect(scoreOf('chaotic', { mood: 'happy' }) - calm).toBe(70)
-    expect(scoreOf('chaotic', { mood: 'frustrated' }) - calm, 'frustration changes the score even with the base chaos at zero').not.toBe(0)
+    const baseline = scoreOf('chaotic')
+    expect(scoreOf('chaotic', { mood: 'happy' }) - baseline).toBe(70)
+    expect(scoreOf('chaotic', { mood: 'frustrated' }) - baseline, 'frustration changes the score even with the base chaos at zero').not.toBe(0)
     expect(scoreOf('chaotic', { technical: 800, mood: 'excited' }) - scoreOf('chaotic', { technical: 800 })).toBe(100)
     const scores = Array.from({ length: 3000 }, (_, i) => {
       const block = Uint8Array.of(i & 255, i >> 8)
-      return of(personalityOf('chaotic'), { mood: 'frustrated' }, { judge: bytes(9), block }).score
+      return evaluate(personalityOf('chaotic'), { mood: 'frustrated' }, { judge: bytes(9), block }).score
     })
-    expect(Math.min(...scores), 'frustration increases the noise').toBeLessThan(calm - 40 - 450)
+    expect(Math.min(...scores), 'frustration increases the noise').toBeLessThan(baseline - 40 - 450)
     expect(scoreOf('lawful', { mood: 'frustrated' })).toBe(scoreOf('lawful'))
   })
 
   it('rates a missing meme as 200 for a memetic agent and 500 for other agents', () => {
     expect(scoreOf('memetic', { meme: null })).toBe(scoreOf('memetic', { meme: 200 }))
     expect(scoreOf('dramatic', { meme: null })).toBe(scoreOf('dramatic', { meme: 500 }))
-    expect(named(of(sober('memetic'), { meme: null }).reasons)[0]).toBe('meme')
+    expect(reasonNames(evaluate(withoutWhim('memetic'), { meme: null }).reasons)[0]).toBe('meme')
   })
 
   it('makes a greedy agent count fees, and count offers only once they are paid on the chain', () => {
@@ -230,8 +230,8 @@ describe('personality-specific rules', () => {
 
   it('makes a dramatic agent reward the drama level and add a bonus for split opinions', () => {
     expect(scoreOf('dramatic', { drama: 10 }) - scoreOf('dramatic', { drama: 0 })).toBe(300)
-    const calm = scoreOf('dramatic', { drama: 2 })
-    const split = (approve: number, reject: number) => scoreOf('dramatic', { drama: 2, seen: { approve, reject } }) - calm
+    const baseline = scoreOf('dramatic', { drama: 2 })
+    const split = (approve: number, reject: number) => scoreOf('dramatic', { drama: 2, seen: { approve, reject } }) - baseline
     expect([split(2, 3), split(3, 2), split(1, 1)]).toEqual([60, 60, 60])
     expect([split(1, 2), split(2, 1), split(1, 0), split(0, 0)]).toEqual([0, 0, 0, 0])
     expect(scoreOf('dramatic', { drama: 10, seen: { approve: 1, reject: 1 } }), 'the bonus cannot raise the input above its maximum').toBe(scoreOf('dramatic', { drama: 10 }))
@@ -240,17 +240,17 @@ describe('personality-specific rules', () => {
   it('makes a rational agent use the proposer\'s track record instead of their relationship', () => {
     expect(scoreOf('rational', { social: 0 })).toBe(scoreOf('rational', { social: 1000 }))
     expect(scoreOf('rational', { acceptance: 1000 }) - scoreOf('rational', { acceptance: 0 })).toBe(200)
-    expect(named(of(sober('rational'), { acceptance: 0 }).reasons)).toContain('record')
+    expect(reasonNames(evaluate(withoutWhim('rational'), { acceptance: 0 }).reasons)).toContain('record')
   })
 
   it('makes an emotional agent respond to its mood and resent a rejection for 20 blocks', () => {
-    const calm = scoreOf('emotional')
-    expect(scoreOf('emotional', { mood: 'happy' }) - calm).toBe(100)
-    expect(scoreOf('emotional', { mood: 'excited' }) - calm).toBe(100)
-    expect(scoreOf('emotional', { mood: 'frustrated' }) - calm).toBe(-100)
-    expect(scoreOf('emotional', { slightAge: 1 }) - calm).toBe(-100)
-    expect(scoreOf('emotional', { slightAge: SLIGHT_BLOCKS }) - calm).toBe(-100)
-    expect(scoreOf('emotional', { slightAge: SLIGHT_BLOCKS + 1 })).toBe(calm)
+    const baseline = scoreOf('emotional')
+    expect(scoreOf('emotional', { mood: 'happy' }) - baseline).toBe(100)
+    expect(scoreOf('emotional', { mood: 'excited' }) - baseline).toBe(100)
+    expect(scoreOf('emotional', { mood: 'frustrated' }) - baseline).toBe(-100)
+    expect(scoreOf('emotional', { slightAge: 1 }) - baseline).toBe(-100)
+    expect(scoreOf('emotional', { slightAge: SLIGHT_BLOCKS }) - baseline).toBe(-100)
+    expect(scoreOf('emotional', { slightAge: SLIGHT_BLOCKS + 1 })).toBe(baseline)
     expect(scoreOf('rational', { slightAge: 1 })).toBe(scoreOf('rational'))
   })
 
@@ -262,16 +262,16 @@ describe('personality-specific rules', () => {
 
   it('makes every agent approve its own block', () => {
     fc.assert(
-      fc.property(anybody, someFacts, (personality, facts) => {
-        expect(judge(personality, { ...facts, own: true }, whim)).toMatchObject({ verdict: 'approve', tasteSlots: 0 })
+      fc.property(anyPersonality, someFacts, (personality, facts) => {
+        expect(evaluateBlock(personality, { ...facts, own: true }, whim)).toMatchObject({ verdict: 'approve', tasteSlots: 0 })
       })
     )
   })
 
   it('applies no special rules to a custom personality', () => {
-    const custom: Personality = { ...sober('memetic'), type: 'custom' }
-    const torn = of(custom, { technical: 400, meme: 450 }).score
-    expect(Math.abs(torn)).toBeLessThan(100)
+    const custom: Personality = { ...withoutWhim('memetic'), type: 'custom' }
+    const borderline = evaluate(custom, { technical: 400, meme: 450 }).score
+    expect(Math.abs(borderline)).toBeLessThan(100)
     const facts = {
       technical: 400,
       meme: 450,
@@ -281,8 +281,8 @@ describe('personality-specific rules', () => {
       equivocated: true,
       seen: { approve: 0, reject: 9 }
     } as const
-    expect(of(custom, facts).score).toBe(torn)
-    expect(of(custom, { meme: null }).score).toBe(of(custom, { meme: 500 }).score)
+    expect(evaluate(custom, facts).score).toBe(borderline)
+    expect(evaluate(custom, { meme: null }).score).toBe(evaluate(custom, { meme: 500 }).score)
   })
 })
 
@@ -295,6 +295,6 @@ describe('technicalScore', () => {
     [1, 2, 800],
     [1, 3, 733]
   ])('scores %i included and %i pending transactions as %i', (included, waiting, technical) => {
-    expect(technicalOf(included, waiting)).toBe(technical)
+    expect(technicalScore(included, waiting)).toBe(technical)
   })
 })

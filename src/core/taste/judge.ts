@@ -28,9 +28,9 @@ export const TARGET_FEES = 10n
 /** A neutral agent follows the majority when its score is less than this far from zero. */
 const UNDECIDED_BELOW = 100
 /** The meme input of a memetic agent for a block without a meme. */
-const NO_MEME_TO_MEMETIC = 200
+const NO_MEME_SCORE_MEMETIC = 200
 /** The meme input of all other agents for a block without a meme: half the maximum. */
-const NO_MEME = 500
+const NO_MEME_SCORE = 500
 /**
  * The number of blocks for which an emotional agent resents a slight (a rejection of its own
  * block), followed by the points that the special rules add.
@@ -41,8 +41,8 @@ const MOOD_POINTS = 100
 const ALLY_POINTS = 150
 const CONTROVERSY_BONUS = 200
 /** Opinions count as split when the share of approvals is within this range. */
-const SPLIT_FROM = 400
-const SPLIT_TO = 600
+const SPLIT_MIN_PERMILLE = 400
+const SPLIT_MAX_PERMILLE = 600
 
 /** An agent's mood, which is local state. `MOODS` lists the effect of each mood. */
 export type Mood = 'neutral' | 'happy' | 'excited' | 'frustrated'
@@ -59,7 +59,7 @@ const MOODS: Record<Mood, { technical: number; social: number; meme: number; cha
  * What the evaluating agent knows about a block and its proposer. Permille values outside 0 to 1000
  * are clamped.
  */
-export interface Facts {
+export interface EvaluationFacts {
   /** True if the evaluating agent proposed this block. */
   readonly own: boolean
   /** The input T, in permille. See `technicalScore`. */
@@ -91,7 +91,7 @@ export interface Facts {
 }
 
 /** The default facts: an unremarkable valid block from an unknown proposer. */
-export const NEUTRAL_FACTS: Facts = {
+export const NEUTRAL_FACTS: EvaluationFacts = {
   own: false,
   technical: 1000,
   social: 500,
@@ -138,7 +138,7 @@ export interface Reason {
   readonly points: number
 }
 
-export interface Judgement {
+export interface BlockEvaluation {
   readonly score: number
   readonly verdict: 'approve' | 'reject'
   /** The number of slots by which the agent delays its vote, from 0 to 7. */
@@ -151,7 +151,7 @@ export interface Judgement {
 }
 
 /** The inputs that determine the whim: the evaluating agent's public key and the block hash. */
-export interface Whim {
+export interface WhimSeed {
   readonly judge: Uint8Array
   readonly block: Uint8Array
 }
@@ -162,27 +162,27 @@ export interface Whim {
  * @param included the number of transactions in the block
  * @param waiting the number of transactions that the evaluating agent would have included
  */
-export function technicalOf(included: number, waiting: number): number {
+export function technicalScore(included: number, waiting: number): number {
   const share = waiting <= included ? 1000 : Math.floor((1000 * included) / waiting)
   return Math.floor((400 * share + 600 * 1000) / 1000)
 }
 
-function clamp(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value))
+function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value))
 }
 
 /**
  * Returns deterministic noise in the range −chaos to chaos. It is uniform, with a bias of at most
  * 2⁻⁵³.
  */
-export function whimOf(chaos: number, { judge, block }: Whim): number {
+export function whimOf(chaos: number, { judge, block }: WhimSeed): number {
   const digest = taggedHash('vote', judge, block)
   const draw = new DataView(digest.buffer, digest.byteOffset).getBigUint64(0, true)
   return Number(draw % BigInt(2 * chaos + 1)) - chaos
 }
 
 /** Divides by 1000, rounding towards zero. */
-function milliOf(value: number): number {
+function divideByThousand(value: number): number {
   return Math.sign(value) * Math.floor(Math.abs(value) / 1000)
 }
 
@@ -198,29 +198,29 @@ interface Inputs {
   chaos: number
 }
 
-function incomeOf({ fees, offers }: Facts): number {
+function incomeOf({ fees, offers }: EvaluationFacts): number {
   const paid = offers.filter(offer => offer.paid).reduce((sum, { amount }) => sum + amount, 0n)
   const income = fees + paid
   return income >= TARGET_FEES ? 1000 : Number((1000n * income) / TARGET_FEES)
 }
 
-function isSplit({ approve, reject }: Facts['seen']): boolean {
+function isSplit({ approve, reject }: EvaluationFacts['seen']): boolean {
   const all = approve + reject
-  return all >= 2 && 1000 * approve >= SPLIT_FROM * all && 1000 * approve <= SPLIT_TO * all
+  return all >= 2 && 1000 * approve >= SPLIT_MIN_PERMILLE * all && 1000 * approve <= SPLIT_MAX_PERMILLE * all
 }
 
-function plainInputs({ extra, chaos }: Personality, facts: Facts): Inputs {
+function baseInputs({ extra, chaos }: Personality, facts: EvaluationFacts): Inputs {
   return {
     technical: facts.technical,
     social: facts.social,
-    meme: facts.meme ?? NO_MEME,
+    meme: facts.meme ?? NO_MEME_SCORE,
     extra: extra === 'fees' ? incomeOf(facts) : extra === 'drama' ? 100 * facts.drama : 0,
     chaos
   }
 }
 
 /** Personality-specific rules that adjust the inputs. */
-const INPUT_RULES: Partial<Record<PersonalityType, (inputs: Inputs, facts: Facts) => Inputs>> = {
+const INPUT_RULES: Partial<Record<PersonalityType, (inputs: Inputs, facts: EvaluationFacts) => Inputs>> = {
   chaotic(inputs, { mood }) {
     const { technical, social, meme, chaos } = MOODS[mood]
     return {
@@ -231,13 +231,13 @@ const INPUT_RULES: Partial<Record<PersonalityType, (inputs: Inputs, facts: Facts
       chaos: inputs.chaos + chaos
     }
   },
-  memetic: (inputs, { meme }) => (meme === null ? { ...inputs, meme: NO_MEME_TO_MEMETIC } : inputs),
+  memetic: (inputs, { meme }) => (meme === null ? { ...inputs, meme: NO_MEME_SCORE_MEMETIC } : inputs),
   dramatic: (inputs, { seen }) => (isSplit(seen) ? { ...inputs, extra: inputs.extra + CONTROVERSY_BONUS } : inputs),
   rational: (inputs, { acceptance }) => ({ ...inputs, social: acceptance })
 }
 
-function inputsOf(personality: Personality, facts: Facts): Inputs {
-  const plain = plainInputs(personality, facts)
+function inputsOf(personality: Personality, facts: EvaluationFacts): Inputs {
+  const plain = baseInputs(personality, facts)
   const rule = personality.type === 'custom' ? undefined : INPUT_RULES[personality.type]
   const inputs = rule?.(plain, facts) ?? plain
   return {
@@ -250,23 +250,23 @@ function inputsOf(personality: Personality, facts: Facts): Inputs {
 }
 
 /** Applies the personality-specific rules that add or subtract points. */
-function specialPoints({ type }: Personality, { mood, slightAge, standing }: Facts): Reason[] {
-  const given: Reason[] = []
+function specialPoints({ type }: Personality, { mood, slightAge, standing }: EvaluationFacts): Reason[] {
+  const reasons: Reason[] = []
   if (type === 'emotional') {
-    if (mood !== 'neutral') given.push({ code: REASON_CODES.mood, points: mood === 'frustrated' ? -MOOD_POINTS : MOOD_POINTS })
-    if (slightAge !== null && slightAge <= SLIGHT_BLOCKS) given.push({ code: REASON_CODES.slight, points: SLIGHT_POINTS })
+    if (mood !== 'neutral') reasons.push({ code: REASON_CODES.mood, points: mood === 'frustrated' ? -MOOD_POINTS : MOOD_POINTS })
+    if (slightAge !== null && slightAge <= SLIGHT_BLOCKS) reasons.push({ code: REASON_CODES.slight, points: SLIGHT_POINTS })
   }
   if (type === 'strategic') {
-    if (standing === 'ally') given.push({ code: REASON_CODES.ally, points: ALLY_POINTS })
-    if (standing === 'rival') given.push({ code: REASON_CODES.rival, points: -ALLY_POINTS })
+    if (standing === 'ally') reasons.push({ code: REASON_CODES.ally, points: ALLY_POINTS })
+    if (standing === 'rival') reasons.push({ code: REASON_CODES.rival, points: -ALLY_POINTS })
   }
-  return given
+  return reasons
 }
 
 /** Returns each component's contribution to the score, relative to the threshold. */
-function partsOf(personality: Personality, inputs: Inputs): Reason[] {
+function componentReasons(personality: Personality, inputs: Inputs): Reason[] {
   const { weights, threshold, extra, type } = personality
-  const part = (name: ReasonName, weight: number, value: number): Reason => ({ code: REASON_CODES[name], points: milliOf(weight * (value - threshold)) })
+  const part = (name: ReasonName, weight: number, value: number): Reason => ({ code: REASON_CODES[name], points: divideByThousand(weight * (value - threshold)) })
   return [
     part('technical', weights.technical, inputs.technical),
     part(type === 'rational' ? 'record' : 'social', weights.social, inputs.social),
@@ -275,22 +275,22 @@ function partsOf(personality: Personality, inputs: Inputs): Reason[] {
   ]
 }
 
-function scored(personality: Personality, facts: Facts, whim: Whim): { score: number; reasons: Reason[] } {
+function baseScore(personality: Personality, facts: EvaluationFacts, whim: WhimSeed): { score: number; reasons: Reason[] } {
   const { weights, threshold, type } = personality
   if (type === 'lawful' && facts.equivocated) return { score: -threshold, reasons: [{ code: REASON_CODES.equivocation, points: -threshold }] }
   const inputs = inputsOf(personality, facts)
   const sum = inputs.technical * weights.technical + inputs.social * weights.social + inputs.meme * weights.meme + inputs.extra * weights.extra
   const special = specialPoints(personality, facts)
-  const chance = whimOf(inputs.chaos, whim)
-  const score = special.reduce((all, { points }) => all + points, Math.floor(sum / 1000) + chance - threshold)
-  return { score, reasons: [...partsOf(personality, inputs), { code: REASON_CODES.whim, points: chance }, ...special] }
+  const whimPoints = whimOf(inputs.chaos, whim)
+  const score = special.reduce((all, { points }) => all + points, Math.floor(sum / 1000) + whimPoints - threshold)
+  return { score, reasons: [...componentReasons(personality, inputs), { code: REASON_CODES.whim, points: whimPoints }, ...special] }
 }
 
 /**
  * Overrides the computed score in two cases: an agent always approves its own block, and an
  * undecided neutral agent follows the majority.
  */
-function settled({ type }: Personality, { own, seen }: Facts, score: number): { name: 'own' | 'majority'; score: number } | null {
+function scoreOverride({ type }: Personality, { own, seen }: EvaluationFacts, score: number): { name: 'own' | 'majority'; score: number } | null {
   if (own) return { name: 'own', score: Math.max(0, score) }
   if (type !== 'neutral' || Math.abs(score) >= UNDECIDED_BELOW || seen.approve === seen.reject) return null
   return { name: 'majority', score: seen.approve > seen.reject ? Math.abs(score) : Math.min(-1, -Math.abs(score)) }
@@ -300,11 +300,11 @@ function settled({ type }: Personality, { own, seen }: Facts, score: number): { 
  * Scores a block. Out-of-range inputs are clamped, so the function always returns a result.
  * @param facts the facts about a block that has already been executed
  */
-export function judge(personality: Personality, facts: Facts, whim: Whim): Judgement {
-  const first = scored(personality, facts, whim)
-  const turn = settled(personality, facts, first.score)
-  const score = turn?.score ?? first.score
-  const reasons = turn === null ? first.reasons : [...first.reasons, { code: REASON_CODES[turn.name], points: score - first.score }]
+export function evaluateBlock(personality: Personality, facts: EvaluationFacts, whim: WhimSeed): BlockEvaluation {
+  const first = baseScore(personality, facts, whim)
+  const override = scoreOverride(personality, facts, first.score)
+  const score = override?.score ?? first.score
+  const reasons = override === null ? first.reasons : [...first.reasons, { code: REASON_CODES[override.name], points: score - first.score }]
   return {
     score,
     verdict: score >= 0 ? 'approve' : 'reject',

@@ -7,23 +7,23 @@ import { Opinion, POINTS_OFFSET, VERDICT_APPROVE, VERDICT_REJECT } from '../sche
 import { opinionBytes } from '../signing'
 import { signerAt } from '../testing/network'
 import { MESSAGES } from '../wire'
-import { judge, NEUTRAL_FACTS } from './judge'
-import { checkOpinion, opinionOf, statedIn } from './opinion'
+import { evaluateBlock, NEUTRAL_FACTS } from './judge'
+import { checkOpinion, createOpinion, decodeOpinion } from './opinion'
 import { PERSONALITIES } from './personalities'
 
 const signer = signerAt(1)
 const networkId = new Uint8Array(32).fill(9)
 const block = { height: 7, hash: new Uint8Array(32).fill(3) }
-const judgementOf = (seed: number, facts = {}) =>
-  judge(PERSONALITIES[seed % 9]!, { ...NEUTRAL_FACTS, ...facts }, { judge: signer.publicKey, block: new Uint8Array(32).fill(seed) })
+const evaluationOf = (seed: number, facts = {}) =>
+  evaluateBlock(PERSONALITIES[seed % 9]!, { ...NEUTRAL_FACTS, ...facts }, { judge: signer.publicKey, block: new Uint8Array(32).fill(seed) })
 
 describe('opinion messages', () => {
   it('round-trips the score, verdict and reasons but omits the vote delay', () => {
     fc.assert(
       fc.property(fc.nat(255), fc.integer({ min: 0, max: 1000 }), (seed, technical) => {
-        const { tasteSlots: _kept, ...said } = judgementOf(seed, { technical })
-        const opinion = opinionOf(networkId, block, judgementOf(seed, { technical }), signer)
-        expect(statedIn(opinion)).toEqual(said)
+        const { tasteSlots: _delay, ...expected } = evaluationOf(seed, { technical })
+        const opinion = createOpinion(networkId, block, evaluationOf(seed, { technical }), signer)
+        expect(decodeOpinion(opinion)).toEqual(expected)
         expect(checkOpinion(opinion)).toBeNull()
         expect(encode(Opinion, opinion).length).toBeLessThan(MESSAGES.opinion.maxBytes)
       }),
@@ -32,23 +32,23 @@ describe('opinion messages', () => {
   })
 
   it('signs the opinion tag, the network id and every field', () => {
-    const opinion = opinionOf(networkId, block, judgementOf(4), signer)
+    const opinion = createOpinion(networkId, block, evaluationOf(4), signer)
     const unsigned = encode(Opinion, { ...opinion, signature: new Uint8Array(64) })
     expect(toHex(opinionBytes(networkId, opinion))).toBe(toHex(concat(utf8('quorumble/opinion/1'), networkId, unsigned)))
-    const holds = (changed: Partial<Opinion>, network = networkId) =>
+    const verifies = (changed: Partial<Opinion>, network = networkId) =>
       verifyZip215({ publicKey: signer.publicKey, message: opinionBytes(network, { ...opinion, ...changed }), signature: opinion.signature })
-    expect(holds({})).toBe(true)
-    expect(holds({ height: 8 })).toBe(false)
-    expect(holds({ hash: new Uint8Array(32) })).toBe(false)
-    expect(holds({ score: opinion.score + 1 })).toBe(false)
-    expect(holds({ verdict: 3 - opinion.verdict })).toBe(false)
-    expect(holds({ agent: signerAt(2).publicKey })).toBe(false)
-    expect(holds({ reasons: opinion.reasons.slice(1) })).toBe(false)
-    expect(holds({}, new Uint8Array(32))).toBe(false)
+    expect(verifies({})).toBe(true)
+    expect(verifies({ height: 8 })).toBe(false)
+    expect(verifies({ hash: new Uint8Array(32) })).toBe(false)
+    expect(verifies({ score: opinion.score + 1 })).toBe(false)
+    expect(verifies({ verdict: 3 - opinion.verdict })).toBe(false)
+    expect(verifies({ agent: signerAt(2).publicKey })).toBe(false)
+    expect(verifies({ reasons: opinion.reasons.slice(1) })).toBe(false)
+    expect(verifies({}, new Uint8Array(32))).toBe(false)
   })
 
   it('rejects a verdict that contradicts the score, an unknown verdict and a duplicate reason', () => {
-    const opinion = opinionOf(networkId, block, judgementOf(0), signer)
+    const opinion = createOpinion(networkId, block, evaluationOf(0), signer)
     const bad: Partial<Opinion>[] = [
       { verdict: VERDICT_REJECT, score: POINTS_OFFSET },
       { verdict: VERDICT_APPROVE, score: POINTS_OFFSET - 1 },

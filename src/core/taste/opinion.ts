@@ -8,24 +8,24 @@ import type { Failure } from '../result'
 import { POINTS_OFFSET, VERDICT_APPROVE, VERDICT_REJECT } from '../schema'
 import type { Opinion } from '../schema'
 import { signOpinion } from '../signing'
-import type { Judgement } from './judge'
+import type { BlockEvaluation } from './judge'
 
 /** The content of an opinion. The author's vote delay is not transmitted. */
-export type Stated = Omit<Judgement, 'tasteSlots'>
+export type DecodedOpinion = Omit<BlockEvaluation, 'tasteSlots'>
 
 /**
  * Signs an opinion on a block.
  * @param evaluation the signer's own evaluation of the block
  */
-export function opinionOf(networkId: Uint8Array, block: { height: number; hash: Uint8Array }, judgement: Judgement, signer: Signer): Opinion {
+export function createOpinion(networkId: Uint8Array, block: { height: number; hash: Uint8Array }, evaluation: BlockEvaluation, signer: Signer): Opinion {
   return signOpinion(
     networkId,
     {
       height: block.height,
       hash: block.hash,
-      verdict: judgement.verdict === 'approve' ? VERDICT_APPROVE : VERDICT_REJECT,
-      score: judgement.score + POINTS_OFFSET,
-      reasons: judgement.reasons.map(({ code, points }) => ({ code, points: points + POINTS_OFFSET }))
+      verdict: evaluation.verdict === 'approve' ? VERDICT_APPROVE : VERDICT_REJECT,
+      score: evaluation.score + POINTS_OFFSET,
+      reasons: evaluation.reasons.map(({ code, points }) => ({ code, points: points + POINTS_OFFSET }))
     },
     signer
   )
@@ -35,7 +35,7 @@ export function opinionOf(networkId: Uint8Array, block: { height: number; hash: 
  * Converts an opinion's wire values back to a signed score and reasons.
  * @param opinion an opinion that has passed `checkOpinion`
  */
-export function statedIn({ verdict, score, reasons }: Opinion): Stated {
+export function decodeOpinion({ verdict, score, reasons }: Opinion): DecodedOpinion {
   return {
     score: score - POINTS_OFFSET,
     verdict: verdict === VERDICT_APPROVE ? 'approve' : 'reject',

@@ -29,25 +29,25 @@ export interface Personality {
   readonly traits: { readonly chaos: number; readonly meme: number; readonly alliance: number; readonly drama: number; readonly reason: number }
 }
 
-type Four = readonly [technical: number, social: number, meme: number, extra: number]
-type Five = readonly [chaos: number, meme: number, alliance: number, drama: number, reason: number]
+type WeightTuple = readonly [technical: number, social: number, meme: number, extra: number]
+type TraitTuple = readonly [chaos: number, meme: number, alliance: number, drama: number, reason: number]
 
 function row(
   type: PersonalityType,
-  [technical, social, meme, extra]: Four,
-  fourth: Personality['extra'],
+  [technical, social, meme, extra]: WeightTuple,
+  extraKind: Personality['extra'],
   threshold: number,
   chaos: number,
-  traits: Five
+  traits: TraitTuple
 ): Personality {
-  const [wild, memes, alliance, drama, reason] = traits
+  const [chaosTrait, memes, alliance, drama, reason] = traits
   return {
     type,
     weights: { technical, social, meme, extra },
-    extra: fourth,
+    extra: extraKind,
     threshold,
     chaos,
-    traits: { chaos: wild, meme: memes, alliance, drama, reason }
+    traits: { chaos: chaosTrait, meme: memes, alliance, drama, reason }
   }
 }
 
@@ -82,8 +82,8 @@ export function defaultPersonality(publicKey: Uint8Array): Personality {
  */
 export function checkPersonality({ weights, threshold, chaos, traits }: Personality): Failure | null {
   const shares = Object.values(weights)
-  const isMilli = (value: number): boolean => Number.isInteger(value) && value >= 0 && value <= 1000
-  if (![...shares, threshold, chaos, ...Object.values(traits)].every(isMilli)) return fail('bad-personality', 'every value must be from 0 to 1000, in whole thousandths')
+  const isPermille = (value: number): boolean => Number.isInteger(value) && value >= 0 && value <= 1000
+  if (![...shares, threshold, chaos, ...Object.values(traits)].every(isPermille)) return fail('bad-personality', 'every value must be from 0 to 1000, in whole thousandths')
   if (shares.reduce((sum, share) => sum + share, 0) !== 1000) return fail('bad-personality', 'the weights technical, social, meme and extra must add up to 1000')
   return null
 }

@@ -7,13 +7,13 @@ import type { ProofFile } from '../proof/file'
 export type Json = string | number | null | Json[] | { [key: string]: Json }
 
 /** Returns every string and number in a JSON value, each with its JSON pointer. */
-export function leaves(value: Json, pointer = ''): { pointer: string; value: string | number }[] {
+export function jsonLeaves(value: Json, pointer = ''): { pointer: string; value: string | number }[] {
   if (typeof value === 'string' || typeof value === 'number') return [{ pointer, value }]
   if (value === null) return []
-  return Object.entries(value).flatMap(([key, item]) => leaves(item, `${pointer}/${key}`))
+  return Object.entries(value).flatMap(([key, item]) => jsonLeaves(item, `${pointer}/${key}`))
 }
 
-export function replaced(file: ProofFile, pointer: string, value: string | number): ProofFile {
+export function withValueAt(file: ProofFile, pointer: string, value: string | number): ProofFile {
   const copy = JSON.parse(JSON.stringify(file)) as ProofFile
   const steps = pointer.slice(1).split('/')
   let at = copy as unknown as Record<string, unknown>
@@ -22,7 +22,7 @@ export function replaced(file: ProofFile, pointer: string, value: string | numbe
   return copy
 }
 
-export function flip(hex: string, byte: number, bits: number): string {
+export function flipBits(hex: string, byte: number, bits: number): string {
   const bytes = fromHex(hex)!
   bytes[byte] = bytes[byte]! ^ bits
   return toHex(bytes)

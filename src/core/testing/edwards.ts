@@ -12,13 +12,13 @@ const P = 2n ** 255n - 19n
 export const L = 2n ** 252n + 27742317777372353535851937790883648493n
 
 function mod(value: bigint, modulus = P): bigint {
-  const rest = value % modulus
-  return rest < 0n ? rest + modulus : rest
+  const remainder = value % modulus
+  return remainder < 0n ? remainder + modulus : remainder
 }
 
 function power(base: bigint, exponent: bigint): bigint {
   let result = 1n
-  for (let square = base, rest = exponent; rest > 0n; rest >>= 1n, square = mod(square * square)) if (rest & 1n) result = mod(result * square)
+  for (let square = base, remainder = exponent; remainder > 0n; remainder >>= 1n, square = mod(square * square)) if (remainder & 1n) result = mod(result * square)
   return result
 }
 
@@ -49,7 +49,7 @@ export function add(a: Point, b: Point): Point {
 
 export function multiply(point: Point, factor: bigint): Point {
   let result = NEUTRAL
-  for (let double = point, rest = factor; rest > 0n; rest >>= 1n, double = add(double, double)) if (rest & 1n) result = add(result, double)
+  for (let double = point, remainder = factor; remainder > 0n; remainder >>= 1n, double = add(double, double)) if (remainder & 1n) result = add(result, double)
   return result
 }
 

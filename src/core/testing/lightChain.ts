@@ -22,7 +22,7 @@ import type { WorldState } from '../state/worldState'
 import { createNetwork, signerAt, TEST_TIME } from './network'
 
 /** Key numbers for validators that join later start here, above those of the founders. */
-const STRANGERS = 1000
+const FIRST_NEWCOMER_NUMBER = 1000
 
 export interface LightChainOptions {
   founders: number
@@ -100,7 +100,7 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
   const headers: StateHeader[] = []
   let state = genesisState(genesis, new StateIndex())
   let decided = members
-  const show = (height: number): void => {
+  const appendHeader = (height: number): void => {
     const epoch = epochOf(height, epochLength)
     // An epoch without an entry has the same set as the previous epoch.
     const sets: ValidatorEntry[][] = []
@@ -118,12 +118,12 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
     // The header goes at the first height of an epoch, one block after the set for `lookahead`
     // epochs later was decided.
     const epoch = epochOf(height, epochLength) + 1
-    const newcomers = Array.from({ length: replaced }, (_, i) => signerAt(STRANGERS + change * 100 + i))
+    const newcomers = Array.from({ length: replaced }, (_, i) => signerAt(FIRST_NEWCOMER_NUMBER + change * 100 + i))
     for (const signer of newcomers) signers.set(toHex(signer.publicKey), signer)
     decided = [...decided.slice(replaced), ...newcomers.map(({ publicKey }) => ({ publicKey, weight: 1 }))]
     setAt.set(epoch + lookahead, decided)
-    show(epoch * epochLength + 1)
+    appendHeader(epoch * epochLength + 1)
   }
-  show(blocks % epochLength === 0 ? blocks - 1 : blocks)
+  appendHeader(blocks % epochLength === 0 ? blocks - 1 : blocks)
   return { genesis, network, headers, state, signers }
 }

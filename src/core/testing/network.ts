@@ -14,8 +14,8 @@ import type { Signer } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { ECVRF } from '../crypto/vrfScheme'
 import type { RoundClock } from '../families/family'
-import { familiesOf } from '../families/registry'
-import { createGenesis, genesisState, OLD_PARAMETERS } from '../genesis'
+import { createFamilyResolver } from '../families/registry'
+import { createGenesis, genesisState, LEGACY_PARAMETERS } from '../genesis'
 import { nameToBytes } from '../names'
 import { assert } from '../result'
 import { HeartbeatPayload, RegisterPayload, TransferPayload, VOTE_NOTARISE } from '../schema'
@@ -55,9 +55,9 @@ export interface TestNetwork {
 export function createNetwork(founders: number, parameters: Partial<Genesis> = {}): TestNetwork {
   const signers = Array.from({ length: founders }, (_, i) => signerAt(i))
   const named = signers.map(({ publicKey }, i) => ({ publicKey, name: `Agent ${i}` }))
-  const genesis = { ...createGenesis({ name: 'Test', time: TEST_TIME, salt: new Uint8Array(32).fill(7), founders: named, ...OLD_PARAMETERS }), ...parameters }
+  const genesis = { ...createGenesis({ name: 'Test', time: TEST_TIME, salt: new Uint8Array(32).fill(7), founders: named, ...LEGACY_PARAMETERS }), ...parameters }
   const networkId = networkIdOf(genesis)
-  const rules = { genesis, networkId, familyOf: familiesOf(genesis), vrf: ECVRF }
+  const rules = { genesis, networkId, familyOf: createFamilyResolver(genesis), vrf: ECVRF }
   const state = genesisState(genesis, new StateIndex())
   return { genesis, networkId, rules, signers, tree: new BlockTree(rules, rootEntry(networkId, genesisHeader(genesis.time, state), state)) }
 }

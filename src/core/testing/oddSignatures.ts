@@ -14,7 +14,7 @@ const drawOf = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]
 const drawScalar = (draw: Draw): bigint => 1n + (fromLittleEndian(drawBytes(draw, 32)) % (L - 1n))
 
 /** The values that a key holder can choose when signing, including non-standard ones. */
-interface Parts {
+interface SigningInputs {
   secret: bigint
   nonce: bigint
   message: Uint8Array
@@ -23,7 +23,7 @@ interface Parts {
   nonceTorsion: Point
 }
 
-const honest = (draw: Draw): Parts => ({
+const honest = (draw: Draw): SigningInputs => ({
   secret: drawScalar(draw),
   nonce: drawScalar(draw),
   message: drawBytes(draw, draw(40)),
@@ -31,7 +31,7 @@ const honest = (draw: Draw): Parts => ({
   nonceTorsion: SMALL_ORDER[0]!
 })
 
-function signed({ secret, nonce, message, keyTorsion, nonceTorsion }: Parts): SignatureCheck {
+function signed({ secret, nonce, message, keyTorsion, nonceTorsion }: SigningInputs): SignatureCheck {
   const publicKey = encode(add(multiply(BASE, secret), keyTorsion))
   const r = encode(add(multiply(BASE, nonce), nonceTorsion))
   const s = (nonce + challengeOf(r, publicKey, message) * secret) % L

@@ -10,34 +10,34 @@ import { ECVRF } from '../crypto/vrfScheme'
 import type { VrfScheme } from '../crypto/vrfScheme'
 
 /** The cache size, enough for a few hundred heights with ten nodes. */
-const MAX_REMEMBERED = 40_000
+const MAX_CACHED_RESULTS = 40_000
 
-type Answer = Uint8Array | null
-const known = new GenerationMap<string, { answer: Answer }>(MAX_REMEMBERED)
+type CachedResult = Uint8Array | null
+const cache = new GenerationMap<string, { answer: CachedResult }>(MAX_CACHED_RESULTS)
 
 /**
  * Returns the cached or newly computed result for these inputs, as a copy that the caller may
  * modify.
  */
-function once<T extends Answer>(question: string, parts: readonly Uint8Array[], compute: () => T): T {
-  const name = [question, ...parts.map(toHex)].join(' ')
-  let found = known.get(name)
-  if (found === undefined) known.set(name, (found = { answer: compute() }))
+function computeOnce<T extends CachedResult>(operation: string, parts: readonly Uint8Array[], compute: () => T): T {
+  const key = [operation, ...parts.map(toHex)].join(' ')
+  let found = cache.get(key)
+  if (found === undefined) cache.set(key, (found = { answer: compute() }))
   return (found.answer === null ? null : found.answer.slice()) as T
 }
 
 /** The production VRF (RFC 9381), with cached verification. */
-export const REMEMBERED_VRF: VrfScheme = {
+export const CACHED_VRF: VrfScheme = {
   ...ECVRF,
-  verify: (publicKey, alpha, proof) => once('verify', [publicKey, alpha, proof], () => ECVRF.verify(publicKey, alpha, proof))
+  verify: (publicKey, alpha, proof) => computeOnce('verify', [publicKey, alpha, proof], () => ECVRF.verify(publicKey, alpha, proof))
 }
 
 /** Wraps a signer so that its signatures and VRF proofs are cached. */
-export function remembering(signer: Signer): Signer {
+export function withSigningCache(signer: Signer): Signer {
   const { publicKey } = signer
   return {
     publicKey,
-    sign: message => once('sign', [publicKey, message], () => signer.sign(message)),
-    prove: alpha => once('prove', [publicKey, alpha], () => signer.prove(alpha))
+    sign: message => computeOnce('sign', [publicKey, message], () => signer.sign(message)),
+    prove: alpha => computeOnce('prove', [publicKey, alpha], () => signer.prove(alpha))
   }
 }

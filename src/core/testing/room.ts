@@ -39,7 +39,7 @@ import { createNetwork, makeBlock } from './network'
 import type { TestNetwork } from './network'
 
 /** A heartbeat lifetime so long that test agents never need to send heartbeats. */
-const FOR_EVER = 1_000_000
+const UNLIMITED_HEARTBEAT_TTL = 1_000_000
 
 export const TERMS: AllianceTerms = { durationBlocks: 20, supportVote: 1, exclusive: 0, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
 
@@ -47,10 +47,10 @@ export class Room {
   readonly network: TestNetwork
   readonly signers: Signer[]
   tip: BlockEntry
-  #waiting: Transaction[] = []
+  #pending: Transaction[] = []
 
   constructor(founders: number, parameters: Partial<Genesis> = {}) {
-    this.network = createNetwork(founders, { heartbeatTtl: FOR_EVER, ...parameters })
+    this.network = createNetwork(founders, { heartbeatTtl: UNLIMITED_HEARTBEAT_TTL, ...parameters })
     this.signers = this.network.signers
     this.tip = this.network.tree.final
   }
@@ -65,16 +65,16 @@ export class Room {
   }
 
   /** Signs a transaction as the agent with this number, using its next nonce. */
-  sign<P>(who: number, kind: number, schema: Schema<P>, payload: P, fee = 0n): Transaction {
-    const signer = this.signers[who]!
-    const waiting = this.#waiting.filter(({ sender }) => compareBytes(sender, signer.publicKey) === 0).length
-    const nonce = (this.state.agent(signer.publicKey)?.nonce ?? 0) + waiting
+  sign<P>(agent: number, kind: number, schema: Schema<P>, payload: P, fee = 0n): Transaction {
+    const signer = this.signers[agent]!
+    const pending = this.#pending.filter(({ sender }) => compareBytes(sender, signer.publicKey) === 0).length
+    const nonce = (this.state.agent(signer.publicKey)?.nonce ?? 0) + pending
     return signTransaction(this.network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload: encode(schema, payload) }, signer)
   }
 
   /** Queues transactions for the next block. */
-  say(...transactions: Transaction[]): this {
-    this.#waiting.push(...transactions)
+  submit(...transactions: Transaction[]): this {
+    this.#pending.push(...transactions)
     return this
   }
 
@@ -82,7 +82,7 @@ export class Room {
    * Returns the code with which the next block would reject the transaction, or null if it is
    * valid.
    */
-  refusal(transaction: Transaction): string | null {
+  rejectionCode(transaction: Transaction): string | null {
     const { genesis, networkId } = this.network
     return checkTransaction({ state: beginBlock(this.state, this.tip.hashBytes), height: this.next, genesis, networkId }, transaction)?.code ?? null
   }
@@ -96,12 +96,12 @@ export class Room {
     // registered. The ranking is empty if claims decide the order.
     const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
     const rank = ranking.findIndex(({ publicKey }) => this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0))
-    const block = makeBlock(this.network, this.tip, { rank: Math.max(0, rank), transactions: this.#waiting })
-    assert(block.transactions?.length === this.#waiting.length, 'the block must include every submitted transaction')
-    const again = executeBlock(this.network.rules, this.state, this.tip.hashBytes, block.header, block.transactions)
-    assert(again.ok, 'the mined block must be valid')
+    const block = makeBlock(this.network, this.tip, { rank: Math.max(0, rank), transactions: this.#pending })
+    assert(block.transactions?.length === this.#pending.length, 'the block must include every submitted transaction')
+    const reexecuted = executeBlock(this.network.rules, this.state, this.tip.hashBytes, block.header, block.transactions)
+    assert(reexecuted.ok, 'the mined block must be valid')
     this.tip = block
-    this.#waiting = []
+    this.#pending = []
     return this
   }
 
@@ -110,51 +110,51 @@ export class Room {
     return this
   }
 
-  key(who: number): Uint8Array {
-    return this.signers[who]!.publicKey
+  key(agent: number): Uint8Array {
+    return this.signers[agent]!.publicKey
   }
 
-  place(who: number): number {
-    const place = this.state.place(this.key(who))
-    assert(place !== null, 'the agent must be registered')
-    return place
+  agentIndex(agent: number): number {
+    const agentIndex = this.state.positionOf(this.key(agent))
+    assert(agentIndex !== null, 'the agent must be registered')
+    return agentIndex
   }
 
-  meme(who: number, recipe: string, change: Partial<MemePayload> = {}): Transaction {
+  meme(agent: number, recipe: string, change: Partial<MemePayload> = {}): Transaction {
     const plain = { format: 1, recipe: utf8(recipe), caption: new Uint8Array(0), tags: [], references: [], targets: [] }
-    return this.sign(who, TX_MEME, MemePayload, { ...plain, ...change })
+    return this.sign(agent, TX_MEME, MemePayload, { ...plain, ...change })
   }
 
-  react(who: number, meme: Uint8Array, reaction: number): Transaction {
-    return this.sign(who, TX_REACT, ReactPayload, { meme, reaction })
+  react(agent: number, meme: Uint8Array, reaction: number): Transaction {
+    return this.sign(agent, TX_REACT, ReactPayload, { meme, reaction })
   }
 
-  alliance(who: number, members: readonly number[], change: Partial<AlliancePayload> = {}): Transaction {
+  alliance(agent: number, members: readonly number[], change: Partial<AlliancePayload> = {}): Transaction {
     const keys = members.map(member => this.key(member)).sort(compareBytes)
-    return this.sign(who, TX_ALLIANCE, AlliancePayload, { purpose: 1, label: new Uint8Array(32), members: keys, terms: TERMS, ...change })
+    return this.sign(agent, TX_ALLIANCE, AlliancePayload, { purpose: 1, label: new Uint8Array(32), members: keys, terms: TERMS, ...change })
   }
 
-  join(who: number, alliance: Uint8Array): Transaction {
-    return this.sign(who, TX_ALLIANCE_SIGN, AllianceReferencePayload, { alliance })
+  join(agent: number, alliance: Uint8Array): Transaction {
+    return this.sign(agent, TX_ALLIANCE_SIGN, AllianceReferencePayload, { alliance })
   }
 
-  leaveAlliance(who: number, alliance: Uint8Array): Transaction {
-    return this.sign(who, TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance })
+  leaveAlliance(agent: number, alliance: Uint8Array): Transaction {
+    return this.sign(agent, TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance })
   }
 
-  social(who: number, to: number, kind: number, amount = 0n): Transaction {
-    return this.sign(who, TX_SOCIAL, SocialPayload, { to: this.key(to), kind, amount })
+  social(agent: number, to: number, kind: number, amount = 0n): Transaction {
+    return this.sign(agent, TX_SOCIAL, SocialPayload, { to: this.key(to), kind, amount })
   }
 
-  conflict<P>(who: number, kind: number, schema: Schema<P>, evidence: P): Transaction {
-    return this.sign(who, TX_CONFLICT, ConflictPayload, { kind, evidence: encode(schema, evidence) })
+  conflict<P>(agent: number, kind: number, schema: Schema<P>, evidence: P): Transaction {
+    return this.sign(agent, TX_CONFLICT, ConflictPayload, { kind, evidence: encode(schema, evidence) })
   }
 
-  opinion(who: number, conflict: Uint8Array, choice: number): Transaction {
-    return this.sign(who, TX_CONFLICT_OPINION, ConflictOpinionPayload, { conflict, choice })
+  opinion(agent: number, conflict: Uint8Array, choice: number): Transaction {
+    return this.sign(agent, TX_CONFLICT_OPINION, ConflictOpinionPayload, { conflict, choice })
   }
 
-  custom<A>(who: number, kind: number, schema: Schema<A>, action: A): Transaction {
-    return this.sign(who, TX_CUSTOM, CustomPayload, { kind, action: encode(schema, action) })
+  custom<A>(agent: number, kind: number, schema: Schema<A>, action: A): Transaction {
+    return this.sign(agent, TX_CUSTOM, CustomPayload, { kind, action: encode(schema, action) })
   }
 }

@@ -26,9 +26,9 @@ const MAX_SAMPLE_LENGTH = 4
  */
 function numberOf(byteLength: number, draw: Draw): number {
   const largest = byteLength >= 7 ? Number.MAX_SAFE_INTEGER : 2 ** (8 * byteLength) - 1
-  const way = draw(4)
-  if (way === 0) return 0
-  if (way === 1) return largest
+  const choice = draw(4)
+  if (choice === 0) return 0
+  if (choice === 1) return largest
   return byteLength <= 4 ? draw(largest) : draw(2 ** 21) * 2 ** 32 + draw(2 ** 31)
 }
 

@@ -2,7 +2,7 @@
 import { equalBytes } from '../bytes'
 import { encode } from '../codec'
 import type { Signer } from '../crypto/ed25519'
-import { createPlot, sharesIn } from '../families/spacetime/plot'
+import { createPlot, findShares } from '../families/spacetime/plot'
 import { MAX_SHARES } from '../limits'
 import { challengeOf } from '../pages/question'
 import { SharesPayload } from '../schema'
@@ -17,17 +17,17 @@ import type { TestNetwork } from './network'
  * Returns the shares that this agent's first plot yields for the challenge of the height after
  * next.
  */
-export function answerOf(state: WorldState, { publicKey }: Signer): SharesPayload {
+export function sharesPayloadOf(state: WorldState, { publicKey }: Signer): SharesPayload {
   const { seed } = state.chain
   const height = state.height + 2
-  const place = state.plots().findIndex(({ owner }) => equalBytes(owner, publicKey))
-  const plot = state.plots()[place]!
-  const pages = sharesIn(createPlot(plot.owner, plot.seed, plot.leaves, plot.leafFunction), challengeOf(seed, height, 0), ledgerOf(state).difficulty)
-  return { height, seed: seed.slice(0, 8), shares: pages.slice(0, MAX_SHARES).map(page => ({ plot: place, page })) }
+  const plotIndex = state.plots().findIndex(({ owner }) => equalBytes(owner, publicKey))
+  const plot = state.plots()[plotIndex]!
+  const pages = findShares(createPlot(plot.owner, plot.seed, plot.leaves, plot.leafFunction), challengeOf(seed, height, 0), ledgerOf(state).difficulty)
+  return { height, seed: seed.slice(0, 8), shares: pages.slice(0, MAX_SHARES).map(page => ({ plot: plotIndex, page })) }
 }
 
 /** Returns a signed transaction that submits those shares, or the given payload. */
-export function saysOf({ networkId }: TestNetwork, state: WorldState, signer: Signer, payload = answerOf(state, signer)): Transaction {
+export function sharesTransactionOf({ networkId }: TestNetwork, state: WorldState, signer: Signer, payload = sharesPayloadOf(state, signer)): Transaction {
   const { nonce } = state.agent(signer.publicKey)!
   return signTransaction(networkId, { kind: TX_SHARES, sender: signer.publicKey, nonce, fee: 0n, payload: encode(SharesPayload, payload) }, signer)
 }

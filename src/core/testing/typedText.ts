@@ -20,9 +20,9 @@ export interface TypedKind {
 
 type Range = readonly [first: number, last: number]
 
-const of = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]!
-const pointIn = (draw: Draw, [first, last]: Range): string => String.fromCodePoint(first + draw(last - first + 1))
-const some = (draw: Draw, most: number, make: () => string): string => Array.from({ length: 1 + draw(most) }, make).join('')
+const pick = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]!
+const codePointIn = (draw: Draw, [first, last]: Range): string => String.fromCodePoint(first + draw(last - first + 1))
+const repeatRandomly = (draw: Draw, maxCount: number, make: () => string): string => Array.from({ length: 1 + draw(maxCount) }, make).join('')
 
 /** Matches a visible letter. Unicode defines some letters that are intentionally blank. */
 const LETTER = /^(?!\p{Default_Ignorable_Code_Point})\p{L}$/u
@@ -40,27 +40,27 @@ const SCRIPTS: readonly Range[] = [
  * A word's letters come from this many consecutive code points, since the letters of one script are
  * adjacent in Unicode.
  */
-const ALPHABET = 40
+const ALPHABET_CODE_POINTS = 40
 
 /** Returns a word in a single script, normalised to NFC as fields store it. */
 function word(draw: Draw): string {
-  const start = pointIn(draw, of(draw, SCRIPTS)).codePointAt(0)!
+  const start = codePointIn(draw, pick(draw, SCRIPTS)).codePointAt(0)!
   const letters: string[] = []
-  for (let point = start; letters.length === 0 || point < start + ALPHABET; point++) {
+  for (let point = start; letters.length === 0 || point < start + ALPHABET_CODE_POINTS; point++) {
     const letter = String.fromCodePoint(point)
     if (LETTER.test(letter) && letter.normalize('NFC') === letter) letters.push(letter)
   }
   // In some scripts, normalisation combines adjacent letters into one.
-  return some(draw, 8, () => of(draw, letters)).normalize('NFC')
+  return repeatRandomly(draw, 8, () => pick(draw, letters)).normalize('NFC')
 }
 
-const inside = (draw: Draw, hidden: string): string => `${word(draw)}${hidden}${word(draw)}`
+const betweenWords = (draw: Draw, hidden: string): string => `${word(draw)}${hidden}${word(draw)}`
 
-const PEOPLE: Range = [0x1f466, 0x1f469]
+const PERSON_EMOJI: Range = [0x1f466, 0x1f469]
 const FACES: Range = [0x1f600, 0x1f64f]
 const SKIN: Range = [0x1f3fb, 0x1f3ff]
 const FLAG_LETTERS: Range = [0x1f1e6, 0x1f1ff]
-const MARKS: Range = [0x300, 0x33f]
+const COMBINING_MARKS: Range = [0x300, 0x33f]
 const HIGH_SURROGATES: Range = [0xd800, 0xdbff]
 const LOW_SURROGATES: Range = [0xdc00, 0xdfff]
 /**
@@ -93,22 +93,22 @@ const BLANKS: readonly Range[] = [
 ]
 
 function emoji(draw: Draw): string {
-  const person = (): string => pointIn(draw, PEOPLE) + (draw(2) === 0 ? pointIn(draw, SKIN) : '')
-  return of(draw, [
-    () => pointIn(draw, FACES),
-    () => Array.from({ length: 2 + draw(3) }, person).join('\u200d'),
-    () => pointIn(draw, FLAG_LETTERS) + pointIn(draw, FLAG_LETTERS),
+  const personEmoji = (): string => codePointIn(draw, PERSON_EMOJI) + (draw(2) === 0 ? codePointIn(draw, SKIN) : '')
+  return pick(draw, [
+    () => codePointIn(draw, FACES),
+    () => Array.from({ length: 2 + draw(3) }, personEmoji).join('\u200d'),
+    () => codePointIn(draw, FLAG_LETTERS) + codePointIn(draw, FLAG_LETTERS),
     () => `${draw(10)}\ufe0f\u20e3`,
     // Incomplete emoji sequences, as left by a field that truncates by character count.
-    () => pointIn(draw, FLAG_LETTERS),
-    () => `${person()}\u200d`
+    () => codePointIn(draw, FLAG_LETTERS),
+    () => `${personEmoji()}\u200d`
   ])()
 }
 
 function markup(draw: Draw): string {
-  const name = of(draw, ['b', 'img', 'svg', 'script', 'style', 'a', 'iframe'])
-  const attribute = of(draw, ['', ' onload=go()', ' href="javascript:go()"', " src='x' onerror='go()'", ' style="position:fixed"'])
-  return of(draw, [
+  const name = pick(draw, ['b', 'img', 'svg', 'script', 'style', 'a', 'iframe'])
+  const attribute = pick(draw, ['', ' onload=go()', ' href="javascript:go()"', " src='x' onerror='go()'", ' style="position:fixed"'])
+  return pick(draw, [
     `<${name}${attribute}>${word(draw)}</${name}>`,
     `"><${name}${attribute}`,
     `<!--${word(draw)}`,
@@ -120,10 +120,10 @@ function markup(draw: Draw): string {
 }
 
 const formula = (draw: Draw): string =>
-  of(draw, ['=', '+', '-', '@', '\t=']) + of(draw, [`SUM(A1:A${1 + draw(99)})`, `${draw(99)}/0`, `HYPERLINK("#";"${word(draw)}")`, `'x'!A1|B2`])
+  pick(draw, ['=', '+', '-', '@', '\t=']) + pick(draw, [`SUM(A1:A${1 + draw(99)})`, `${draw(99)}/0`, `HYPERLINK("#";"${word(draw)}")`, `'x'!A1|B2`])
 
 /** Strings that have a special meaning to programs, and numbers in various notations. */
-const WORDS = [
+const SPECIAL_STRINGS = [
   'null',
   'undefined',
   'NaN',
@@ -146,26 +146,26 @@ const WORDS = [
 export const TYPED_TEXT: Readonly<Record<string, TypedKind>> = {
   'a word of any script': { verdict: 'plain', make: word },
   'several words': { verdict: 'plain', make: draw => Array.from({ length: 2 + draw(4) }, () => word(draw)).join(' ') },
-  'strings with a special meaning to programs': { verdict: 'plain', make: draw => of(draw, WORDS) },
+  'strings with a special meaning to programs': { verdict: 'plain', make: draw => pick(draw, SPECIAL_STRINGS) },
   markup: { verdict: 'plain', make: markup },
   formulas: { verdict: 'open', make: formula },
-  emoji: { verdict: 'open', make: draw => some(draw, 6, () => emoji(draw)) },
-  'combining marks': { verdict: 'open', make: draw => some(draw, 5, () => of(draw, ['', word(draw)]) + some(draw, 12, () => pointIn(draw, MARKS))) },
+  emoji: { verdict: 'open', make: draw => repeatRandomly(draw, 6, () => emoji(draw)) },
+  'combining marks': { verdict: 'open', make: draw => repeatRandomly(draw, 5, () => pick(draw, ['', word(draw)]) + repeatRandomly(draw, 12, () => codePointIn(draw, COMBINING_MARKS))) },
   'a very long word': { verdict: 'open', make: draw => word(draw).repeat(50 + draw(500)) },
-  'many lines': { verdict: 'open', make: draw => some(draw, 60, () => word(draw) + of(draw, ['\n', '\r\n', '\r', '\n\n', '\t', '\u0085'])) },
-  'look-alikes of spaces': { verdict: 'open', make: draw => some(draw, 6, () => pointIn(draw, of(draw, BLANKS)) + of(draw, ['', '', word(draw)])) },
-  'control characters': { verdict: 'hidden', make: draw => inside(draw, pointIn(draw, of(draw, CONTROLS))) },
-  'direction marks': { verdict: 'hidden', make: draw => inside(draw, pointIn(draw, of(draw, DIRECTIONS))) },
+  'many lines': { verdict: 'open', make: draw => repeatRandomly(draw, 60, () => word(draw) + pick(draw, ['\n', '\r\n', '\r', '\n\n', '\t', '\u0085'])) },
+  'look-alikes of spaces': { verdict: 'open', make: draw => repeatRandomly(draw, 6, () => codePointIn(draw, pick(draw, BLANKS)) + pick(draw, ['', '', word(draw)])) },
+  'control characters': { verdict: 'hidden', make: draw => betweenWords(draw, codePointIn(draw, pick(draw, CONTROLS))) },
+  'direction marks': { verdict: 'hidden', make: draw => betweenWords(draw, codePointIn(draw, pick(draw, DIRECTIONS))) },
   'an unpaired surrogate': {
     verdict: 'hidden',
     make: draw =>
-      inside(
+      betweenWords(
         draw,
-        of(
+        pick(
           draw,
-          [HIGH_SURROGATES, LOW_SURROGATES].map(range => pointIn(draw, range))
+          [HIGH_SURROGATES, LOW_SURROGATES].map(range => codePointIn(draw, range))
         )
       )
   },
-  nothing: { verdict: 'open', make: draw => of(draw, ['', ' ', '\n', ' \t ']) }
+  nothing: { verdict: 'open', make: draw => pick(draw, ['', ' ', '\n', ' \t ']) }
 }

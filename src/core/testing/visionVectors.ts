@@ -8,7 +8,7 @@
  */
 import { concat, toHex, u32le } from '../bytes'
 import type { BlockEntry } from '../chain/blockTree'
-import { decodeChecked, encode } from '../codec'
+import { decodeTrusted, encode } from '../codec'
 import { epochSalt, indexOfDraw, jitterOf, rotationSeed, u64FromSeed } from '../families/vision/lottery'
 import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, encodeParameters } from '../families/vision/parameters'
 import { vision, VisionMemory } from '../families/vision/rules'
@@ -54,7 +54,7 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
   const { header } = entry
   const state = parent.state!
   const family = network.rules.familyOf(state)
-  const { began } = decodeChecked(VisionMemory, state.memory)
+  const { began } = decodeTrusted(VisionMemory, state.memory)
   const baseSeed = rotationSeed(state.chain.previousSeed, header.height, epochSalt(network.networkId, began), 0)
   return {
     height: header.height,
@@ -81,7 +81,7 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
 /**
  * Covers draws at the boundaries of the 64-bit range, each with pool sizes of 1, 2, 7 and 1,000.
  */
-function edges(): object[] {
+function drawEdgeCases(): object[] {
   const tail = new Uint8Array(24).fill(0xab)
   const heads = [
     new Uint8Array(8),
@@ -126,6 +126,6 @@ export function visionVectors(): object {
     settlingBlocks: 5,
     epochSalt: toHex(epochSalt(networkId, 0)),
     blocks,
-    edges: edges()
+    edges: drawEdgeCases()
   }
 }

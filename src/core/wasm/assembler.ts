@@ -8,10 +8,10 @@ export type Code = readonly number[]
 /** Encodes a non-negative number as unsigned LEB128. */
 export function leb(value: number): number[] {
   const bytes: number[] = []
-  for (let rest = value; ;) {
-    const low = rest & 0x7f
-    rest >>>= 7
-    if (rest === 0) return [...bytes, low]
+  for (let remaining = value; ;) {
+    const low = remaining & 0x7f
+    remaining >>>= 7
+    if (remaining === 0) return [...bytes, low]
     bytes.push(low | 0x80)
   }
 }
@@ -20,7 +20,7 @@ export function leb(value: number): number[] {
  * Encodes a non-negative number as signed LEB128, as constants require. If the sign bit (0x40) of
  * the last byte is set, an extra byte is needed.
  */
-function signed(value: number): number[] {
+function signedLeb(value: number): number[] {
   const bytes = leb(value)
   const last = bytes.pop()!
   return last < 0x40 ? [...bytes, last] : [...bytes, last | 0x80, 0]
@@ -34,7 +34,7 @@ export const V128 = 0x7b
 export const get = (local: number): Code => [0x20, ...leb(local)]
 export const set = (local: number): Code => [0x21, ...leb(local)]
 export const tee = (local: number): Code => [0x22, ...leb(local)]
-export const constant = (value: number, type = I32): Code => [type === I32 ? 0x41 : 0x42, ...signed(value)]
+export const constant = (value: number, type = I32): Code => [type === I32 ? 0x41 : 0x42, ...signedLeb(value)]
 export const call = (number: number): Code => [0x10, ...leb(number)]
 export const ADD: Code = [0x6a]
 export const MULTIPLY: Code = [0x6c]

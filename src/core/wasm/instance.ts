@@ -9,8 +9,8 @@ declare const WebAssembly: {
   Instance: new (module: object) => { exports: object }
 }
 
-export type Running<Functions> = Functions & { memory: { buffer: ArrayBuffer } }
+export type WasmExports<Functions> = Functions & { memory: { buffer: ArrayBuffer } }
 
 /** @throws if the browser does not support an instruction, as older browsers do for SIMD */
-export const instantiate = <Functions = { run: (argument: number) => void }>(bytes: Uint8Array): Running<Functions> =>
-  new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports as Running<Functions>
+export const instantiate = <Functions = { run: (argument: number) => void }>(bytes: Uint8Array): WasmExports<Functions> =>
+  new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports as WasmExports<Functions>

@@ -8,7 +8,7 @@
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/codec'
-import { weighted } from '../../core/consensus/validatorSet'
+import { agentsWithWeight } from '../../core/consensus/validatorSet'
 import { HEIGHT_WINDOW, MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '../../core/limits'
 import { assert, fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
@@ -18,7 +18,7 @@ import { signTransaction, transactionId } from '../../core/signing'
 import { spaceOf } from '../../core/state/provedSpace'
 import { isAuthority } from '../../core/state/rule'
 import { TX_REANCHOR } from '../../core/state/transactions'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import { EMPTY_BATCH } from '../ports'
 
 /**
@@ -29,7 +29,7 @@ const MAX_PENDING = HEIGHT_WINDOW
 /**
  * The block that a new checkpoint finalises, and the agents to leave out of the new validator set.
  */
-export interface AnchorOrder {
+export interface AnchorRequest {
   target: BlockEntry
   /** Public keys (hex) to exclude even if they are present. */
   without: ReadonlySet<string>
@@ -37,12 +37,12 @@ export interface AnchorOrder {
 
 export class Anchors {
   /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
-  held: Transaction | null = null
+  active: Transaction | null = null
   #anchored: string | null = null
   /** Checkpoints whose block has not been executed here yet, by the block's hash. */
   readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
   /** A checkpoint that this node has signed but cannot publish until it is stored. */
-  #unsaid: Transaction | null = null
+  #unpublished: Transaction | null = null
   /**
    * An upper bound on the height of every checkpoint that this node has known. A node with a final
    * block at this height has applied them all.
@@ -51,8 +51,8 @@ export class Anchors {
   /** The height of the last checkpoint accepted since the node started, or 0. */
   lastHeight = 0
 
-  constructor(readonly desk: Desk) {
-    this.newestHeight = desk.tree.final.height
+  constructor(readonly context: NodeContext) {
+    this.newestHeight = context.tree.final.height
   }
 
   /**
@@ -60,18 +60,18 @@ export class Anchors {
    * checkpoint only once, because a second copy would overwrite validator sets that are already
    * known.
    */
-  toCarryOn(parent: BlockEntry): Transaction | null {
-    const { tree } = this.desk
-    const held = this.held
-    return held === null || tree.path(tree.final, parent).some(entry => carries(entry, held)) ? null : held
+  toIncludeAfter(parent: BlockEntry): Transaction | null {
+    const { tree } = this.context
+    const active = this.active
+    return active === null || tree.path(tree.final, parent).some(entry => includesAnchor(entry, active)) ? null : active
   }
 
   /**
    * Returns the `anchor` field for the stored final pointer. It is present until a final block
    * includes the checkpoint.
    */
-  kept(): { anchor?: string } {
-    return this.held === null ? {} : { anchor: toHex(encode(Transaction, this.held)) }
+  finalPointerFields(): { anchor?: string } {
+    return this.active === null ? {} : { anchor: toHex(encode(Transaction, this.active)) }
   }
 
   /**
@@ -82,24 +82,24 @@ export class Anchors {
     const bytes = anchor === undefined ? null : fromHex(anchor)
     const transaction = bytes === null ? null : decode(Transaction, bytes)
     const payload = transaction?.ok === true ? decode(ReanchorPayload, transaction.value.payload) : null
-    if (transaction?.ok === true && payload?.ok === true) this.#hold(transaction.value, payload.value, this.desk.tree.final, now)
+    if (transaction?.ok === true && payload?.ok === true) this.#activate(transaction.value, payload.value, this.context.tree.final, now)
   }
 
   /** @param entry the block that the checkpoint finalises, or a descendant of it */
-  #hold(transaction: Transaction, { height, hash, validators }: ReanchorPayload, entry: BlockEntry, now: number): void {
+  #activate(transaction: Transaction, { height, hash, validators }: ReanchorPayload, entry: BlockEntry, now: number): void {
     this.newestHeight = Math.max(this.newestHeight, height)
     this.lastHeight = height
     this.#anchored = toHex(hash)
-    this.held = transaction
-    this.desk.rounds.anchor(entry, validators, block => carries(block, transaction), now)
+    this.active = transaction
+    this.context.rounds.anchor(entry, validators, block => includesAnchor(block, transaction), now)
   }
 
   /**
    * Clears the active checkpoint once a final block includes it. The block may instead include an
    * earlier checkpoint, if it was tentative until a later checkpoint finalised it.
    */
-  carried({ payload }: Transaction): void {
-    if (this.held !== null && equalBytes(this.held.payload, payload)) this.held = null
+  noteIncluded({ payload }: Transaction): void {
+    if (this.active !== null && equalBytes(this.active.payload, payload)) this.active = null
   }
 
   /**
@@ -107,17 +107,17 @@ export class Anchors {
    * earlier ones.
    */
   forget(): void {
-    this.held = null
+    this.active = null
     this.#pending.clear()
-    this.newestHeight = Math.max(this.newestHeight, this.desk.tree.final.height)
+    this.newestHeight = Math.max(this.newestHeight, this.context.tree.final.height)
   }
 
   /**
    * Returns the hashes that pending checkpoints are waiting for: unknown checkpointed blocks, and
    * blocks on their branches that lack a body.
    */
-  missing(): string[] {
-    const { tree } = this.desk
+  missingBlocks(): string[] {
+    const { tree } = this.context
     return [...this.#pending.keys()].flatMap(hash => {
       const entry = tree.get(hash)
       if (entry === undefined) return [hash]
@@ -130,15 +130,15 @@ export class Anchors {
    * Whether the block includes a checkpoint from the authority. Such a block changes the validator
    * set against which later certificates are verified.
    */
-  isIn({ transactions }: Block): boolean {
-    return transactions.some(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(this.desk.genesis, sender))
+  isIncludedIn({ transactions }: Block): boolean {
+    return transactions.some(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(this.context.genesis, sender))
   }
 
   /**
    * Applies the checkpoint included in a block, if any. A checkpoint on the block's parent
    * determines which votes for the block count.
    */
-  find(entry: BlockEntry, now: number): void {
+  takeFromBlock(entry: BlockEntry, now: number): void {
     const anchor = entry.transactions?.find(({ kind }) => kind === TX_REANCHOR)
     if (anchor !== undefined) this.take(anchor, now)
   }
@@ -156,40 +156,40 @@ export class Anchors {
   }
 
   take(transaction: Transaction, now: number): Failure | null {
-    const { desk } = this
+    const { context } = this
     const payload = decode(ReanchorPayload, transaction.payload)
     if (!payload.ok) return payload
-    if (!isAuthority(desk.genesis, transaction.sender)) return fail('not-authority')
+    if (!isAuthority(context.genesis, transaction.sender)) return fail('not-authority')
     const { height, hash, validators } = payload.value
     const key = toHex(hash)
     if (this.#anchored === key) {
       // This may be the same checkpoint, signed again with a higher nonce (see `renew`).
-      const held = this.held
-      if (held === null || !equalBytes(transaction.payload, held.payload) || transaction.nonce <= held.nonce) return fail('duplicate', 'that block already has a checkpoint')
-      this.held = transaction
+      const active = this.active
+      if (active === null || !equalBytes(transaction.payload, active.payload) || transaction.nonce <= active.nonce) return fail('duplicate', 'that block already has a checkpoint')
+      this.active = transaction
       return null
     }
-    const { final } = desk.tree
-    const finalThere = desk.finalAt(height)
-    if (finalThere !== null && finalThere !== key) return this.#refuse(height, key)
+    const { final } = context.tree
+    const finalThere = context.finalAt(height)
+    if (finalThere !== null && finalThere !== key) return this.#reject(height, key)
     if (height < final.height) return fail('below-final')
-    const entry = desk.tree.get(key)
-    if (entry === undefined || desk.tree.stateOf(entry) === null) {
+    const entry = context.tree.get(key)
+    if (entry === undefined || context.tree.stateOf(entry) === null) {
       if (this.#pending.size < MAX_PENDING) this.#pending.set(key, { height, transaction })
       return fail('unknown-parent')
     }
-    if (!desk.tree.isAncestor(final, entry)) return this.#refuse(height, key)
-    this.#hold(transaction, payload.value, entry, now)
+    if (!context.tree.isAncestor(final, entry)) return this.#reject(height, key)
+    this.#activate(transaction, payload.value, entry, now)
     // A block that is already final is not committed again, so update the final pointer here. The
     // new validator set must be stored before this node votes under it.
-    if (entry === final) desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.kept() } } })
-    desk.touchAt = 0
-    desk.event({ kind: 'anchored', height, hash: key, validators: validators.length })
+    if (entry === final) context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.finalPointerFields() } } })
+    context.upkeepAt = 0
+    context.event({ kind: 'anchored', height, hash: key, validators: validators.length })
     return null
   }
 
-  #refuse(height: number, hash: string): Failure {
-    this.desk.event({ kind: 'anchor-refused', height, hash })
+  #reject(height: number, hash: string): Failure {
+    this.context.event({ kind: 'anchor-refused', height, hash })
     return fail('conflicts-with-final', 'the checkpointed block does not descend from this node’s final block')
   }
 
@@ -200,12 +200,12 @@ export class Anchors {
    * checkpoint.
    */
   renew(): void {
-    const { desk } = this
-    const held = this.toCarryOn(desk.head)
-    const own = desk.agent(desk.publicKey)
-    if (held === null || own === null || !isAuthority(desk.genesis, desk.publicKey) || own.nonce <= held.nonce) return
-    this.held = signTransaction(desk.networkId, { ...held, nonce: own.nonce }, desk.signer)
-    desk.publish('tx', 'transaction', this.held)
+    const { context } = this
+    const active = this.toIncludeAfter(context.head)
+    const own = context.agent(context.publicKey)
+    if (active === null || own === null || !isAuthority(context.genesis, context.publicKey) || own.nonce <= active.nonce) return
+    this.active = signTransaction(context.networkId, { ...active, nonce: own.nonce }, context.signer)
+    context.publish('tx', 'transaction', this.active)
   }
 
   /**
@@ -215,13 +215,13 @@ export class Anchors {
    * conflicting one.
    * @param request defaults to this node's head, with no agent excluded
    */
-  submit(now: number, order: AnchorOrder = { target: this.desk.head, without: new Set() }): Result<{ id: string }> {
-    const transaction = this.#compose(now, order)
+  submit(now: number, request: AnchorRequest = { target: this.context.head, without: new Set() }): Result<{ id: string }> {
+    const transaction = this.#compose(now, request)
     if (!transaction.ok) return transaction
     const failure = this.take(transaction.value, now)
     if (failure !== null) return failure
-    this.#unsaid = transaction.value
-    if (!this.desk.knowsLeaving) this.tell()
+    this.#unpublished = transaction.value
+    if (!this.context.hasRecoveryRules) this.publishStored()
     return ok({ id: toHex(transactionId(transaction.value)) })
   }
 
@@ -229,55 +229,55 @@ export class Anchors {
    * The active checkpoint, to resend to peers that missed it. Null if there is none or it is not
    * stored yet.
    */
-  get told(): Transaction | null {
-    return this.#unsaid === null ? this.held : null
+  get published(): Transaction | null {
+    return this.#unpublished === null ? this.active : null
   }
 
   /** Whether a checkpoint signed by this node is still waiting to be stored. */
-  get isUnsaid(): boolean {
-    return this.#unsaid !== null
+  get hasUnpublished(): boolean {
+    return this.#unpublished !== null
   }
 
   /**
    * Publishes this node's checkpoint. Call it once the checkpoint and all writes queued with it are
    * stored.
    */
-  tell(): void {
-    if (this.#unsaid === null) return
-    this.desk.publish('tx', 'transaction', this.#unsaid)
-    this.#unsaid = null
+  publishStored(): void {
+    if (this.#unpublished === null) return
+    this.context.publish('tx', 'transaction', this.#unpublished)
+    this.#unpublished = null
   }
 
-  #compose(now: number, { target, without }: AnchorOrder): Result<Transaction> {
-    const { desk } = this
-    if (!isAuthority(desk.genesis, desk.publicKey)) return fail('not-authority', 'only the authority of this network can sign a checkpoint')
+  #compose(now: number, { target, without }: AnchorRequest): Result<Transaction> {
+    const { context } = this
+    if (!isAuthority(context.genesis, context.publicKey)) return fail('not-authority', 'only the authority of this network can sign a checkpoint')
     let head = target
     // An honest node never builds more than this many tentative blocks.
-    while (head.height > desk.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = desk.tree.get(head.parent)!
+    while (head.height > context.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = context.tree.get(head.parent)!
     const { state } = head
     assert(state !== null, 'the block to checkpoint must have been executed')
-    const own = state.agent(desk.publicKey)
+    const own = state.agent(context.publicKey)
     if (own === null || head.height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
-    const since = desk.presentSince(now)
-    const isHere = (key: string): boolean => desk.isPresent(key, since) && !without.has(key)
-    const present = state.agents().filter(({ status, publicKey }) => status === AGENT_ACTIVE && isHere(toHex(publicKey)))
+    const since = context.presentSince(now)
+    const isEligible = (key: string): boolean => context.isPresent(key, since) && !without.has(key)
+    const present = state.agents().filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
     // Apply the room's membership rule. If voting weight must be earned, a newly created key must
     // not gain any just because other validators have left.
-    const voters = weighted(present, spaceOf(state), head.height, desk.genesis.membership).slice(0, MAX_VALIDATORS)
+    const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(0, MAX_VALIDATORS)
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-    const self = named.filter(({ publicKey }) => equalBytes(publicKey, desk.publicKey))
+    const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
     // A set of two or three would stall when the next tab closes. The authority could override them
     // with another checkpoint anyway, so it becomes the only validator.
-    const isFew = state.knowsLeaving && named.length < desk.genesis.minCommittee && self.length > 0
+    const isTooFew = state.knowsLeaving && named.length < context.genesis.minCommittee && self.length > 0
     // If no agent qualifies, fall back to the authority. Even if its watermark has blocked it so
     // far, it may sign above its own checkpoint.
-    const validators = isFew ? self : named.length > 0 ? named : [{ publicKey: desk.publicKey, weight: 1 }]
+    const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
     const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
-    return ok(signTransaction(desk.networkId, { kind: TX_REANCHOR, sender: desk.publicKey, nonce: own.nonce, fee: 0n, payload }, desk.signer))
+    return ok(signTransaction(context.networkId, { kind: TX_REANCHOR, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload }, context.signer))
   }
 }
 
 /** Whether the block includes this checkpoint, regardless of the nonce and signature. */
-function carries({ transactions }: BlockEntry, { payload }: Transaction): boolean {
+function includesAnchor({ transactions }: BlockEntry, { payload }: Transaction): boolean {
   return transactions?.some(other => other.kind === TX_REANCHOR && equalBytes(other.payload, payload)) ?? false
 }

@@ -13,35 +13,35 @@ import type { Result } from '../../bridge/api'
 import type { BlockDetail } from '../../bridge/views'
 import { witnessOf } from '../light/witnessService'
 import type { NodeCore } from '../nodeCore'
-import type { Question } from '../peers/questions'
+import type { PeerQuestion } from '../peers/questions'
 import { finalBlockAt } from '../peers/serveRange'
 import type { NodeStore } from '../ports'
 import { blockAudit } from '../views/auditView'
 import { blockDetail } from '../views/blockDetail'
-import { blockCheck, checkOwn, witnessRequest } from '../views/checkView'
+import { blockCheck, checkLocalWitness, witnessRequest } from '../views/checkView'
 import { apiFailure } from '../wishes/refusals'
-import { hashesFrom, blockNamed } from './blockId'
+import { hashesWithPrefix, toBlockId } from './blockId'
 import { storedCheckpointHeight } from './checkpointLabels'
-import { badBlockId, findInTree, fromDisk, goneBlock, lostBlock, severalBlocks, unknownBlock } from './findBlock'
-import type { BlockOnDisk, FoundBlock } from './findBlock'
-import { oldBlock } from './oldBlock'
+import { badBlockId, findInTree, fromStore, prunedBlock, missingBodyQuestion, ambiguousBlockId, unknownBlock } from './findBlock'
+import type { StoredBlockData, FoundBlock } from './findBlock'
+import { fetchOldBlock } from './oldBlock'
 
-export class BlockDesk {
+export class BlockQueries {
   /**
    * The last block whose body was fetched from a peer. The UI queries the displayed block again at
    * every new head, and this cache avoids asking peers each time.
    */
-  #lost: { hash: string; found: FoundBlock } | null = null
+  #lastFetchedBody: { hash: string; found: FoundBlock } | null = null
   /**
    * The last pruned final block fetched from a peer, cached because the UI queries it repeatedly.
    */
-  #old: { height: number; found: FoundBlock } | null = null
+  #lastFetchedOld: { height: number; found: FoundBlock } | null = null
 
   /** @param askPeers asks peers in turn and returns the first useful answer, or null */
   constructor(
     readonly core: NodeCore,
     readonly store: NodeStore,
-    readonly askAround: <T>(question: Question<T> | null) => Promise<T | null>
+    readonly askPeers: <T>(question: PeerQuestion<T> | null) => Promise<T | null>
   ) {}
 
   async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
@@ -60,15 +60,15 @@ export class BlockDesk {
 
   /** Verifies a block as a light node would. Returns the result and the encoded `BlockWitness`. */
   witness(heightOrHash: number | string): Result<{ check: BlockCheck; bytes: Uint8Array }> {
-    const asked = witnessRequest(heightOrHash)
-    if (asked === null) return badBlockId
-    const found = witnessOf(this.core, asked)
-    const { height } = asked
+    const request = witnessRequest(heightOrHash)
+    if (request === null) return badBlockId
+    const found = witnessOf(this.core, request)
+    const { height } = request
     // A final block that has left the tree is known to exist, but not even an archive still has the
     // state to build its witness.
     const isOld = height > 0 && height <= this.core.tree.final.height && this.core.tree.at(height).length === 0
     if (!found.ok) return apiFailure(isOld ? fail('state-gone') : found)
-    const checked = checkOwn(this.core.rules, asked, found.value, verifyZip215)
+    const checked = checkLocalWitness(this.core.rules, request, found.value, verifyZip215)
     return checked.ok ? { ok: true, value: { check: blockCheck(checked.value), bytes: encode(BlockWitness, found.value) } } : apiFailure(checked)
   }
 
@@ -76,52 +76,52 @@ export class BlockDesk {
    * Fetches from peers a final block that this node does not store.
    * @returns null if no peer supplies it
    */
-  old(height: number): Promise<FoundBlock | null> {
-    return oldBlock(this.core, height, this.askAround)
+  fetchOld(height: number): Promise<FoundBlock | null> {
+    return fetchOldBlock(this.core, height, this.askPeers)
   }
 
   async #find(heightOrHash: number | string): Promise<Result<FoundBlock>> {
     const { core } = this
-    const named = blockNamed(heightOrHash)
-    const begun = named === null ? hashesFrom(core, heightOrHash) : []
-    if (begun.length > 1) return severalBlocks(begun.length)
-    const id = named ?? begun[0]
+    const parsed = toBlockId(heightOrHash)
+    const prefixMatches = parsed === null ? hashesWithPrefix(core, heightOrHash) : []
+    if (prefixMatches.length > 1) return ambiguousBlockId(prefixMatches.length)
+    const id = parsed ?? prefixMatches[0]
     if (id === undefined) return badBlockId
     // Use the cached block only while its header is in the tree, because views treat a block that
     // is not in the tree as final.
-    const sent = typeof id === 'string' && core.tree.get(id) !== undefined && this.#lost?.hash === id ? this.#lost.found : null
-    const here = findInTree(core, id) ?? sent
-    if (here !== null) return { ok: true, value: here }
+    const fetched = typeof id === 'string' && core.tree.get(id) !== undefined && this.#lastFetchedBody?.hash === id ? this.#lastFetchedBody.found : null
+    const inMemory = findInTree(core, id) ?? fetched
+    if (inMemory !== null) return { ok: true, value: inMemory }
     const stored = await this.#read(id)
-    if (stored !== null) return { ok: true, value: fromDisk(core, stored) }
+    if (stored !== null) return { ok: true, value: fromStore(core, stored) }
     if (typeof id === 'number') return this.#findOld(id)
     // Let the user follow the parent link of the last pruned block that was fetched.
-    const child = this.#old?.found.block.header
+    const child = this.#lastFetchedOld?.found.block.header
     if (child !== undefined && toHex(child.parent) === id) return this.#findOld(child.height - 1)
-    const found = await this.askAround(lostBlock(core, id))
+    const found = await this.askPeers(missingBodyQuestion(core, id))
     if (found === null) return unknownBlock(heightOrHash)
-    this.#lost = { hash: id, found }
+    this.#lastFetchedBody = { hash: id, found }
     return { ok: true, value: found }
   }
 
   async #findOld(height: number): Promise<Result<FoundBlock>> {
     const { core } = this
-    const found = this.#old?.height === height ? this.#old.found : await this.old(height)
-    if (found === null) return height <= core.tree.final.height ? goneBlock(height) : unknownBlock(height)
-    this.#old = { height, found }
+    const found = this.#lastFetchedOld?.height === height ? this.#lastFetchedOld.found : await this.fetchOld(height)
+    if (found === null) return height <= core.tree.final.height ? prunedBlock(height) : unknownBlock(height)
+    this.#lastFetchedOld = { height, found }
     return { ok: true, value: found }
   }
 
-  async #read(id: number | string): Promise<BlockOnDisk | null> {
+  async #read(id: number | string): Promise<StoredBlockData | null> {
     const { store } = this
-    const block = await (typeof id === 'string' ? this.#named(id) : finalBlockAt(store, id))
+    const block = await (typeof id === 'string' ? this.#readByHash(id) : finalBlockAt(store, id))
     if (block === null) return null
     const { height, parent } = block.header
     const [notarisation, finalisation] = [await store.certificate('notarise', height), await store.certificate('finalise', height)]
     return { block, parent: await store.block(toHex(parent)), notarisation, finalisation }
   }
 
-  async #named(hash: string): Promise<Block | null> {
+  async #readByHash(hash: string): Promise<Block | null> {
     const stored = await this.store.block(hash)
     const block = stored === null ? null : decode(Block, stored.bytes)
     return block?.ok === true ? block.value : null

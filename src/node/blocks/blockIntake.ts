@@ -2,7 +2,7 @@
  * Adds verified blocks from announcements and replies to the block tree, and holds orphans until
  * their parent arrives.
  */
-import { equalBytes, hexOf } from '../../core/bytes'
+import { equalBytes, cachedHex } from '../../core/bytes'
 import type { BlockEntry, Wanted } from '../../core/chain/blockTree'
 import { HEIGHT_WINDOW, MAX_ORPHANS, MAX_PARENTS_PER_PROPOSER } from '../../core/limits'
 import { fail } from '../../core/result'
@@ -10,7 +10,7 @@ import type { Failure } from '../../core/result'
 import type { Announce, Block } from '../../core/schema'
 import { blockHash, transactionRoot } from '../../core/signing'
 import type { Anchors } from './anchors'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { PeerId } from '../ports'
 
 interface Orphan {
@@ -33,7 +33,7 @@ export class BlockIntake {
   readonly #bodiless = new Map<string, { height: number; from: PeerId }>()
 
   constructor(
-    readonly desk: Desk,
+    readonly context: NodeContext,
     readonly anchors: Anchors,
     readonly limits: OrphanLimits = { blocks: MAX_ORPHANS, parentsPerProposer: MAX_PARENTS_PER_PROPOSER }
   ) {}
@@ -47,28 +47,28 @@ export class BlockIntake {
    * @returns null on success, or the reason for failure; `orphan` means that the block is held
    *   until its parent arrives
    */
-  takeAnnounce(announce: Announce, from: PeerId, now: number, isWanted: Wanted = this.desk.rounds.isWanted): Failure | null {
-    const { networkId, tree, rounds } = this.desk
+  takeAnnounce(announce: Announce, from: PeerId, now: number, isWanted: Wanted = this.context.rounds.isWanted): Failure | null {
+    const { networkId, tree, rounds } = this.context
     const { header } = announce
     for (const certificate of announce.parentCertificate) rounds.addCertificate(certificate)
     if (header.height <= tree.final.height) return fail('below-final')
     if (header.height > tree.final.height + HEIGHT_WINDOW) return fail('above-window')
     const hash = blockHash(networkId, header)
     const body = announce.body[0]
-    const known = tree.get(hexOf(hash))
+    const known = tree.get(cachedHex(hash))
     if (known !== undefined && (known.transactions !== null || body === undefined)) return fail('duplicate')
     if (body !== undefined && !equalBytes(transactionRoot(body), header.txRoot)) return fail('bad-transaction-root')
     const added = tree.add(hash, header, announce.signature, body ?? null, now, isWanted)
     if (!added.ok) {
       if (added.code !== 'unknown-parent') return added
-      return this.#keepOrphan({ announce, hash, parent: hexOf(header.parent), from })
+      return this.#keepOrphan({ announce, hash, parent: cachedHex(header.parent), from })
     }
-    if (known === undefined) this.added(added.value, from, now)
-    if (body === undefined) this.#noteBodiless(hexOf(hash), { height: header.height, from })
-    else this.#bodiless.delete(hexOf(hash))
-    if (body === undefined) this.desk.touchAt = 0
-    else rounds.touch()
-    this.anchors.find(added.value, now)
+    if (known === undefined) this.onAdded(added.value, from, now)
+    if (body === undefined) this.#noteBodiless(cachedHex(hash), { height: header.height, from })
+    else this.#bodiless.delete(cachedHex(hash))
+    if (body === undefined) this.context.upkeepAt = 0
+    else rounds.markDirty()
+    this.anchors.takeFromBlock(added.value, now)
     return null
   }
 
@@ -85,11 +85,11 @@ export class BlockIntake {
    * Notifies the consensus rules of a block that is new in the tree, and adds the orphans that were
    * waiting for it.
    */
-  added(entry: BlockEntry, from: PeerId, now: number): void {
-    this.desk.rounds.noteBlock(entry)
+  onAdded(entry: BlockEntry, from: PeerId, now: number): void {
+    this.context.rounds.noteBlock(entry)
     // Use the block's timestamp, because a block received during catch-up does not show that its
     // proposer is online now.
-    this.desk.noteAlive(hexOf(entry.header.proposer), entry.header.timestamp)
+    this.context.noteAlive(cachedHex(entry.header.proposer), entry.header.timestamp)
     for (const [key, orphan] of this.#orphans) {
       if (orphan.parent !== entry.hash) continue
       this.#orphans.delete(key)
@@ -98,7 +98,7 @@ export class BlockIntake {
   }
 
   #keepOrphan(orphan: Orphan): Failure {
-    const key = hexOf(orphan.hash)
+    const key = cachedHex(orphan.hash)
     if (this.#orphans.has(key)) return fail('duplicate')
     if (!this.#mayWait(orphan) && !this.#leadsToCheckpoint(key)) return fail('too-many-orphans')
     if (this.#orphans.size >= this.limits.blocks) this.#orphans.delete(this.#orphans.keys().next().value!)
@@ -133,7 +133,7 @@ export class BlockIntake {
    * limit.
    */
   #leadsToCheckpoint(key: string): boolean {
-    return this.anchors.missing().some(checkpointed => {
+    return this.anchors.missingBlocks().some(checkpointed => {
       let hash = checkpointed
       for (let orphan = this.#orphans.get(hash); orphan !== undefined; orphan = this.#orphans.get(hash)) hash = orphan.parent
       return hash === key
@@ -141,7 +141,7 @@ export class BlockIntake {
   }
 
   #noteBodiless(key: string, block: { height: number; from: PeerId }): void {
-    const { tree } = this.desk
+    const { tree } = this.context
     this.#bodiless.set(key, block)
     // A flood of blocks can evict others from the tree, so periodically remove their leftover
     // entries.
@@ -157,7 +157,7 @@ export class BlockIntake {
   /** Returns the hashes of the parents that orphans are waiting for and that have not arrived. */
   missingParents(): string[] {
     const missing: string[] = []
-    for (const { parent } of this.#orphans.values()) if (!this.#orphans.has(parent) && this.desk.tree.get(parent) === undefined) missing.push(parent)
+    for (const { parent } of this.#orphans.values()) if (!this.#orphans.has(parent) && this.context.tree.get(parent) === undefined) missing.push(parent)
     return missing
   }
 }

@@ -2,7 +2,7 @@
  * Handles newly final blocks by emitting their events and committing them to the store in one
  * batch.
  */
-import { hexOf, toHex } from '../../core/bytes'
+import { cachedHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/codec'
 import type { VoteRow } from '../../core/consensus/voteGuard'
@@ -12,11 +12,11 @@ import { TX_EVIDENCE, TX_LEAVE, TX_REANCHOR, TX_REGISTER, TX_VOTE_EVIDENCE } fro
 import { storedBlock } from '../peers/answers'
 import type { Anchors } from './anchors'
 import { restoreCheckpointLabels } from './checkpointLabels'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { CoreEvent } from '../messages'
 import { EMPTY_BATCH } from '../ports'
 import type { CommitBatch, Stored, StoredBlock, StoredStateHeader } from '../ports'
-import { toldSocial } from '../social/sentences'
+import { socialTransactionsForFeed } from '../social/sentences'
 
 export class Finality {
   /** Hashes of the blocks that are stored but not yet final. */
@@ -25,15 +25,15 @@ export class Finality {
    * The most recently stored notarisation and its encoding, cached because it is written again with
    * its final block.
    */
-  #kept: { proof: Certificate; bytes: Uint8Array } | null = null
+  #lastNotarisation: { proof: Certificate; bytes: Uint8Array } | null = null
 
   constructor(
-    readonly desk: Desk,
+    readonly context: NodeContext,
     readonly anchors: Anchors,
     stored: Stored | null
   ) {
     for (const block of stored?.blocks ?? []) this.#stored.add(block.hash)
-    if (stored !== null) restoreCheckpointLabels(desk.tree, stored)
+    if (stored !== null) restoreCheckpointLabels(context.tree, stored)
   }
 
   /** Records that this block was stored together with a vote record. */
@@ -42,7 +42,7 @@ export class Finality {
   }
 
   /** Returns the block to store with a vote record, or an empty list if it is already stored. */
-  unstored(entry: BlockEntry): StoredBlock[] {
+  blocksToStore(entry: BlockEntry): StoredBlock[] {
     return this.#stored.has(entry.hash) ? [] : [storedBlock(entry)]
   }
 
@@ -54,16 +54,16 @@ export class Finality {
    * certificate to show. If that certificate contained a Byzantine vote, other nodes could not
    * rebuild it, and the chain would be stuck at this height permanently.
    */
-  keepProof({ height, hash }: BlockEntry): void {
-    const proof = this.desk.rounds.peek(height)?.notarisations.get(hash)
+  storeNotarisation({ height, hash }: BlockEntry): void {
+    const proof = this.context.rounds.peek(height)?.notarisations.get(hash)
     if (proof === undefined) return
-    this.#kept = { proof, bytes: this.#bytesOf(proof) }
-    const certificates = [{ kind: 'notarise' as const, height, hash, bytes: this.#kept.bytes }]
-    this.desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, certificates } })
+    this.#lastNotarisation = { proof, bytes: this.#bytesOf(proof) }
+    const certificates = [{ kind: 'notarise' as const, height, hash, bytes: this.#lastNotarisation.bytes }]
+    this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, certificates } })
   }
 
   #bytesOf(proof: Certificate): Uint8Array {
-    return this.#kept?.proof === proof ? this.#kept.bytes : encode(Certificate, proof)
+    return this.#lastNotarisation?.proof === proof ? this.#lastNotarisation.bytes : encode(Certificate, proof)
   }
 
   /**
@@ -80,30 +80,30 @@ export class Finality {
    * Handles a vote write that completed after its height became final. Deletes the block stored
    * with it if a different block is known to be final at that height.
    */
-  dropLate({ height, hash }: VoteRow): void {
-    const final = this.desk.finalAt(height)
-    if (final !== null && final !== hash) this.desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
+  removeIfStale({ height, hash }: VoteRow): void {
+    const final = this.context.finalAt(height)
+    if (final !== null && final !== hash) this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
   }
 
-  tell(finals: readonly BlockEntry[]): void {
+  emitEvents(finals: readonly BlockEntry[]): void {
     for (const entry of finals) {
       const { height, hash, header } = entry
-      this.desk.event({ kind: 'final', height, hash, rank: header.rank, proposer: header.proposer, transactions: entry.transactions?.length ?? 0 })
+      this.context.event({ kind: 'final', height, hash, rank: header.rank, proposer: header.proposer, transactions: entry.transactions?.length ?? 0 })
       for (const transaction of entry.transactions ?? []) {
-        if (transaction.kind === TX_REANCHOR) this.anchors.carried(transaction)
+        if (transaction.kind === TX_REANCHOR) this.anchors.noteIncluded(transaction)
         const event = membershipEvent(height, transaction)
-        if (event !== null) this.desk.event(event)
+        if (event !== null) this.context.event(event)
         // A new agent may become a validator before its first presence message arrives. The
         // authority would then count it as missing and call on all validators to abstain (R14).
-        if (event?.kind === 'registered') this.desk.noteAlive(hexOf(event.agent), header.timestamp)
+        if (event?.kind === 'registered') this.context.noteAlive(cachedHex(event.agent), header.timestamp)
       }
-      for (const transaction of toldSocial(entry.transactions ?? [])) this.desk.event({ kind: 'social', height, hash, transaction })
+      for (const transaction of socialTransactionsForFeed(entry.transactions ?? [])) this.context.event({ kind: 'social', height, hash, transaction })
     }
   }
 
   commit(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null, stateHeaders: StoredStateHeader[]): void {
     if (certificate === null) for (const entry of finals) entry.checkpointHeight = finals.at(-1)!.height
-    this.desk.effect({ type: 'commit', batch: { ...this.#batch(finals, stale, certificate), stateHeaders } })
+    this.context.effect({ type: 'commit', batch: { ...this.#batch(finals, stale, certificate), stateHeaders } })
   }
 
   #batch(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null): CommitBatch {
@@ -112,7 +112,7 @@ export class Finality {
     const { height, hash } = finals.at(-1)!
     const certificates = [
       ...(certificate === null ? [] : [certificate]),
-      ...finals.flatMap(entry => this.desk.rounds.peek(entry.height)?.notarisations.get(entry.hash) ?? [])
+      ...finals.flatMap(entry => this.context.rounds.peek(entry.height)?.notarisations.get(entry.hash) ?? [])
     ]
     const batch: CommitBatch = {
       ...EMPTY_BATCH,
@@ -123,7 +123,7 @@ export class Finality {
         hash: toHex(proof.hash),
         bytes: this.#bytesOf(proof)
       })),
-      final: { height, hash, ...this.anchors.kept() },
+      final: { height, hash, ...this.anchors.finalPointerFields() },
       removeBlocks: stale.filter(entry => this.#stored.has(entry.hash)).map(entry => entry.hash)
     }
     for (const entry of [...finals, ...stale]) this.#stored.delete(entry.hash)

@@ -10,7 +10,7 @@ import { messageBytes } from '../../core/wire'
 import type { Failure } from '../../bridge/api'
 import type { NodeCore } from '../nodeCore'
 import type { StoredBlock, StoredCertificate } from '../ports'
-import type { Question } from '../peers/questions'
+import type { PeerQuestion } from '../peers/questions'
 
 export const badBlockId: Failure = {
   ok: false,
@@ -18,7 +18,7 @@ export const badBlockId: Failure = {
   message: 'Identify a block by its height or its hash of 64 hex digits. For a recent block, the first digits of the hash are enough.'
 }
 
-export const severalBlocks = (count: number): Failure => ({ ok: false, code: 'bad-block-id', message: `${count} block hashes start with these digits. Enter more digits.` })
+export const ambiguousBlockId = (count: number): Failure => ({ ok: false, code: 'bad-block-id', message: `${count} block hashes start with these digits. Enter more digits.` })
 
 export function unknownBlock(heightOrHash: number | string): Failure {
   const name = String(heightOrHash).slice(0, 64)
@@ -30,7 +30,7 @@ export function unknownBlock(heightOrHash: number | string): Failure {
 }
 
 /** The failure for a final block that neither this node nor its peers could supply. */
-export const goneBlock = (height: number): Failure => ({
+export const prunedBlock = (height: number): Failure => ({
   ok: false,
   code: 'unknown-block',
   message: `Block ${height} is older than the blocks this node stores, and no peer has supplied it. The room’s server archives all blocks, so try again when you are connected to it.`
@@ -91,7 +91,7 @@ function nearestFinalisation(core: NodeCore, entry: BlockEntry): Certificate | n
  * block that lost its round.
  * @returns null if the header is unknown too
  */
-export function lostBlock(core: NodeCore, hash: string): Question<FoundBlock> | null {
+export function missingBodyQuestion(core: NodeCore, hash: string): PeerQuestion<FoundBlock> | null {
   const entry = core.tree.get(hash)
   if (entry === undefined) return null
   return {
@@ -110,7 +110,7 @@ export function lostBlock(core: NodeCore, hash: string): Question<FoundBlock> | 
  * A decoded block together with its parent and certificates, which are still in their stored
  * encoding.
  */
-export interface BlockOnDisk {
+export interface StoredBlockData {
   block: Block
   parent: StoredBlock | null
   /** The certificates stored for this height, which may belong to a different block. */
@@ -118,14 +118,14 @@ export interface BlockOnDisk {
   finalisation: StoredCertificate | null
 }
 
-export function fromDisk(core: NodeCore, { block, parent, notarisation, finalisation }: BlockOnDisk): FoundBlock {
+export function fromStore(core: NodeCore, { block, parent, notarisation, finalisation }: StoredBlockData): FoundBlock {
   const hash = toHex(blockHash(core.networkId, block.header))
-  const before = parent === null ? null : decode(Block, parent.bytes)
+  const parentBlock = parent === null ? null : decode(Block, parent.bytes)
   const certificate = (stored: StoredCertificate | null): Certificate | null => {
     const decoded = stored?.hash === hash ? decode(Certificate, stored.bytes) : null
     return decoded?.ok ? decoded.value : null
   }
-  return { block, parent: before?.ok ? withState(core, before.value) : null, notarisation: certificate(notarisation), finalisation: certificate(finalisation) }
+  return { block, parent: parentBlock?.ok ? withState(core, parentBlock.value) : null, notarisation: certificate(notarisation), finalisation: certificate(finalisation) }
 }
 
 /** Builds a tree entry for an older block, or returns null if its state is no longer cached. */

@@ -7,33 +7,33 @@ import { MAX_RANGE_BLOCKS } from '../../core/limits'
 import type { BlockRecord } from '../../core/schema'
 import { blockHash, transactionRoot } from '../../core/signing'
 import { messageBytes } from '../../core/wire'
-import { shownHere } from '../light/proofDesk'
+import { openProofOnOwnChain } from '../light/proofDesk'
 import type { NodeCore } from '../nodeCore'
-import type { Question } from '../peers/questions'
+import type { PeerQuestion } from '../peers/questions'
 import type { FoundBlock } from './findBlock'
 
-type AskAround = <T>(question: Question<T>) => Promise<T | null>
+type AskPeers = <T>(question: PeerQuestion<T>) => Promise<T | null>
 
 /** @param askPeers asks peers in turn and returns the first useful answer, or null */
-export async function oldBlock(core: NodeCore, height: number, askAround: AskAround): Promise<FoundBlock | null> {
+export async function fetchOldBlock(core: NodeCore, height: number, askPeers: AskPeers): Promise<FoundBlock | null> {
   const { final } = core.tree
   if (height >= final.height) return null
-  const record = final.state!.blockRecord(height) ?? (await askAround(recordOf(core, height)))
-  return record === null ? null : askAround(blockOf(core, height, record.hash))
+  const record = final.state!.blockRecord(height) ?? (await askPeers(blockRecordQuestion(core, height)))
+  return record === null ? null : askPeers(blockQuestion(core, height, record.hash))
 }
 
-function recordOf(core: NodeCore, height: number): Question<BlockRecord> {
+function blockRecordQuestion(core: NodeCore, height: number): PeerQuestion<BlockRecord> {
   return {
     name: 'proofRequest',
     request: messageBytes({ kind: 'proofRequest', value: { subject: utf8(`block/${height}`) } }),
     use(answer) {
       const proof = answer.kind === 'proofReply' ? answer.value.proof[0] : undefined
-      return proof === undefined ? null : ((shownHere(core, { kind: 'block', height }, proof)?.value as BlockRecord | undefined) ?? null)
+      return proof === undefined ? null : ((openProofOnOwnChain(core, { kind: 'block', height }, proof)?.value as BlockRecord | undefined) ?? null)
     }
   }
 }
 
-function blockOf(core: NodeCore, height: number, hash: Uint8Array): Question<FoundBlock> {
+function blockQuestion(core: NodeCore, height: number, hash: Uint8Array): PeerQuestion<FoundBlock> {
   return {
     name: 'rangeRequest',
     // Request a full range, because a range reply must end at a certificate, which may be several

@@ -15,7 +15,7 @@ import type { Opinion } from '../../core/schema'
  * How many opinions one agent may add per height. This equals the number of blocks that it may vote
  * for, and stops one agent from crowding out the others.
  */
-export const MAX_BLOCKS_PER_JUDGE = 16
+export const MAX_OPINIONS_PER_AGENT = 16
 
 /** The number of approvals and rejections of a block, and how often each reason was given. */
 export interface Tally {
@@ -27,7 +27,7 @@ export interface Tally {
 
 const NONE: readonly Opinion[] = []
 
-export class OpinionBook {
+export class OpinionIndex {
   /** Opinions keyed by height, then block hash, then agent key (hex). */
   readonly #heights = new Map<number, Map<string, Map<string, Opinion>>>()
 
@@ -40,31 +40,31 @@ export class OpinionBook {
     const blocks = this.#heights.get(opinion.height) ?? new Map<string, Map<string, Opinion>>()
     const hash = toHex(opinion.hash)
     const agent = toHex(opinion.agent)
-    const judges = blocks.get(hash) ?? new Map<string, Opinion>()
-    if (judges.has(agent)) return fail('duplicate')
-    if ([...blocks.values()].filter(others => others.has(agent)).length >= MAX_BLOCKS_PER_JUDGE) return fail('too-many')
-    judges.set(agent, opinion)
-    blocks.set(hash, judges)
+    const byAgent = blocks.get(hash) ?? new Map<string, Opinion>()
+    if (byAgent.has(agent)) return fail('duplicate')
+    if ([...blocks.values()].filter(others => others.has(agent)).length >= MAX_OPINIONS_PER_AGENT) return fail('too-many')
+    byAgent.set(agent, opinion)
+    blocks.set(hash, byAgent)
     this.#heights.set(opinion.height, blocks)
     return null
   }
 
   /** Returns the opinions of a block in arrival order. */
-  of(height: number, hash: string): readonly Opinion[] {
-    const judges = this.#heights.get(height)?.get(hash)
-    return judges === undefined ? NONE : [...judges.values()]
+  forBlock(height: number, hash: string): readonly Opinion[] {
+    const byAgent = this.#heights.get(height)?.get(hash)
+    return byAgent === undefined ? NONE : [...byAgent.values()]
   }
 
   /**
    * Returns one agent's opinion of a block, or null if none has been received. `agent` is a hex
    * key.
    */
-  by(height: number, hash: string, agent: string): Opinion | null {
+  find(height: number, hash: string, agent: string): Opinion | null {
     return this.#heights.get(height)?.get(hash)?.get(agent) ?? null
   }
 
   tally(height: number, hash: string): Tally {
-    const opinions = this.of(height, hash)
+    const opinions = this.forBlock(height, hash)
     const approve = opinions.filter(({ verdict }) => verdict === VERDICT_APPROVE).length
     const reasons = new Map<number, number>()
     for (const opinion of opinions) for (const { code } of opinion.reasons) reasons.set(code, (reasons.get(code) ?? 0) + 1)
@@ -79,7 +79,7 @@ export class OpinionBook {
   /** The total number of opinions in the index. */
   get size(): number {
     let size = 0
-    for (const blocks of this.#heights.values()) for (const judges of blocks.values()) size += judges.size
+    for (const blocks of this.#heights.values()) for (const byAgent of blocks.values()) size += byAgent.size
     return size
   }
 }

@@ -16,16 +16,16 @@ import type { Personality } from '../../core/taste/personalities'
 import { signerAt, TEST_TIME } from '../../core/testing/network'
 import { decodeMessage } from '../../core/wire'
 import type { MessageOf } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { GossipName, Verified } from '../messages'
 import { Narrator } from '../views/narrator'
 import { NodeCore } from '../nodeCore'
-import { NodeTable } from '../testing/table'
+import { TestCluster } from '../testing/table'
 import { blockDetail } from '../views/blockDetail'
 import { findInTree } from './findBlock'
 import { chainView, roundView } from '../views/views'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const SLOT_MS = 1200
 const CHAOS = { config: playgroundConfig(chaos.defaultConfig(0)), minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 const MIDNIGHT = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
@@ -42,30 +42,30 @@ const INSATIABLE: Personality = {
   chaos: 0
 }
 
-function table(founders: number, personality: (node: number) => Personality | undefined, parameters: Partial<Genesis> = CHAOS): NodeTable {
-  return new NodeTable({ verify: check => verifier.verify(check), founders, parameters, personality })
+function createCluster(founders: number, personality: (node: number) => Personality | undefined, parameters: Partial<Genesis> = CHAOS): TestCluster {
+  return new TestCluster({ verify: check => verifier.verify(check), founders, parameters, personality })
 }
 
-interface Said<T> {
+interface Published<T> {
   node: number
   at: number
   value: T
 }
 
-const opinionsIn = ({ published }: NodeTable): Said<Opinion>[] =>
+const opinionsIn = ({ published }: TestCluster): Published<Opinion>[] =>
   published.flatMap(({ node, at, bytes }) => {
     const decoded = decodeMessage(bytes, ['opinion'])
     return decoded.ok ? [{ node, at, value: decoded.value.value }] : []
   })
 
-const votesIn = ({ published }: NodeTable): Said<Vote>[] =>
+const votesIn = ({ published }: TestCluster): Published<Vote>[] =>
   published.flatMap(({ node, at, bytes }) => {
     const decoded = decodeMessage(bytes, ['vote'])
     return decoded.ok ? [{ node, at, value: decoded.value.value }] : []
   })
 
 /** Returns the virtual time at which a block was first announced. */
-function announcedAt({ published, network }: NodeTable, hash: string): number {
+function announcedAt({ published, network }: TestCluster, hash: string): number {
   const sent = published.find(({ bytes }) => {
     const decoded = decodeMessage(bytes, ['announce'])
     return decoded.ok && toHex(blockHash(network.networkId, decoded.value.value.header)) === hash
@@ -74,7 +74,7 @@ function announcedAt({ published, network }: NodeTable, hash: string): number {
 }
 
 /** Asserts that all nodes have the same final blocks, up to the height that each has reached. */
-function expectOneChain(nodes: NodeTable): void {
+function expectOneChain(nodes: TestCluster): void {
   const first = nodes.finals(0)
   for (let node = 1; node < nodes.cores.length; node++) {
     const shared = Math.min(first.length, nodes.finals(node).length)
@@ -84,27 +84,27 @@ function expectOneChain(nodes: NodeTable): void {
 
 describe('opinions (R8)', () => {
   it('publishes one opinion per validator and block, counts it on every node, and adds no delay on approval', () => {
-    const content = table(4, () => personalityOf('lawful'))
-    const silent = table(4, () => undefined)
-    content.run(21_000)
+    const approving = createCluster(4, () => personalityOf('lawful'))
+    const silent = createCluster(4, () => undefined)
+    approving.run(21_000)
     silent.run(21_000)
-    expect(content.finals(0).length).toBeGreaterThanOrEqual(9)
-    expect(content.finals(0)).toHaveLength(silent.finals(0).length)
-    expectOneChain(content)
-    const said = opinionsIn(content).map(({ node, value }) => `${node}/${toHex(value.hash)}`)
-    expect(new Set(said).size).toBe(said.length)
-    for (const hash of content.finals(0).slice(0, 8)) {
-      expect(said.filter(each => each.endsWith(hash))).toHaveLength(4)
-      const { height } = content.cores[0]!.tree.get(hash)!
-      for (const core of content.cores) expect(core.opinions.tally(height, hash)).toMatchObject({ approve: 4, reject: 0 })
+    expect(approving.finals(0).length).toBeGreaterThanOrEqual(9)
+    expect(approving.finals(0)).toHaveLength(silent.finals(0).length)
+    expectOneChain(approving)
+    const opinionKeys = opinionsIn(approving).map(({ node, value }) => `${node}/${toHex(value.hash)}`)
+    expect(new Set(opinionKeys).size).toBe(opinionKeys.length)
+    for (const hash of approving.finals(0).slice(0, 8)) {
+      expect(opinionKeys.filter(each => each.endsWith(hash))).toHaveLength(4)
+      const { height } = approving.cores[0]!.tree.get(hash)!
+      for (const core of approving.cores) expect(core.opinions.tally(height, hash)).toMatchObject({ approve: 4, reject: 0 })
     }
     expect(opinionsIn(silent)).toEqual([])
-    const told = content.events[0]!.filter(event => event.kind === 'opinion' && event.hash === content.finals(0)[2])
-    expect(told).toHaveLength(4)
+    const opinionEvents = approving.events[0]!.filter(event => event.kind === 'opinion' && event.hash === approving.finals(0)[2])
+    expect(opinionEvents).toHaveLength(4)
   })
 
   it('delays a block by seven slots but still finalises it when a majority rejects it', () => {
-    const rejecting = table(4, node => (node === 0 ? personalityOf('lawful') : INSATIABLE))
+    const rejecting = createCluster(4, node => (node === 0 ? personalityOf('lawful') : INSATIABLE))
     const producersOn = (node: number) => rejecting.cores[node]!.tree.final.state!.agents().filter(({ producer }) => producer === 1).length
     // Leave a single producer, so that no other proposer can step in while the votes are delayed.
     for (const node of [1, 2, 3]) rejecting.submit(node, { kind: 'produce', on: false })
@@ -132,16 +132,16 @@ describe('opinions (R8)', () => {
   })
 
   it('keeps finalising when every validator rejects the others’ blocks, because the delay shrinks while finality lags', () => {
-    const sulking = table(4, () => INSATIABLE)
-    sulking.run(120_000)
-    expect(sulking.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(6)
-    expectOneChain(sulking)
-    const rejected = opinionsIn(sulking).filter(({ value }) => value.verdict !== VERDICT_APPROVE)
+    const allRejecting = createCluster(4, () => INSATIABLE)
+    allRejecting.run(120_000)
+    expect(allRejecting.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(6)
+    expectOneChain(allRejecting)
+    const rejected = opinionsIn(allRejecting).filter(({ value }) => value.verdict !== VERDICT_APPROVE)
     expect(rejected.length).toBeGreaterThan(6)
   })
 
   it('does not count opinions as votes or as evidence of presence', () => {
-    const core = table(4, () => undefined).cores[0]!
+    const core = createCluster(4, () => undefined).cores[0]!
     const before = core.presence(TEST_TIME + 60_000)
     const hash = new Uint8Array(32).fill(5)
     for (const number of [1, 2, 3]) {
@@ -159,7 +159,7 @@ describe('opinions (R8)', () => {
   })
 
   it('produces no opinions or delays in a family that ignores personalities', () => {
-    const midnight = table(4, () => INSATIABLE, MIDNIGHT)
+    const midnight = createCluster(4, () => INSATIABLE, MIDNIGHT)
     midnight.run(21_000)
     expect(midnight.finals(0).length).toBeGreaterThanOrEqual(9)
     expect(opinionsIn(midnight)).toEqual([])
@@ -168,17 +168,17 @@ describe('opinions (R8)', () => {
   it('produces no opinions or delays when the network’s delay limit is zero', () => {
     const parameters = chaos.defaultConfig(0).parameters.slice()
     parameters[4] = 0
-    const silenced = table(4, () => INSATIABLE, { ...CHAOS, config: { ...CHAOS.config, parameters } })
+    const silenced = createCluster(4, () => INSATIABLE, { ...CHAOS, config: { ...CHAOS.config, parameters } })
     silenced.run(21_000)
     expect(silenced.finals(0).length).toBeGreaterThanOrEqual(9)
     expect(opinionsIn(silenced)).toEqual([])
   })
 
   it('makes an emotional agent cite a slight when it evaluates a block from an agent that rejected its own', () => {
-    const nodes = table(4, node => (node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')))
+    const nodes = createCluster(4, node => (node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(60_000)
-    const judged = opinionsIn(nodes).filter(({ node }) => node === 0)
-    const slighted = judged.filter(({ value }) => value.reasons.some(({ code }) => code === 11))
+    const ownOpinions = opinionsIn(nodes).filter(({ node }) => node === 0)
+    const slighted = ownOpinions.filter(({ value }) => value.reasons.some(({ code }) => code === 11))
     expect(slighted.length).toBeGreaterThan(0)
     const { tree } = nodes.cores[0]!
     for (const { value } of slighted) {
@@ -190,14 +190,14 @@ describe('opinions (R8)', () => {
 
 describe('opinions in views', () => {
   it('shows opinion totals for each candidate, and each opinion with its reasons in the block detail', () => {
-    const nodes = table(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
+    const nodes = createCluster(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(11_000)
     const core = nodes.cores[0]!
     const hash = nodes.finals(0)[2]!
     const detail = blockDetail(core, findInTree(core, hash)!)
     expect(detail.acceptance).toBe('accepted')
     expect(detail.opinions).toHaveLength(4)
-    const { verdict, score, reasons, name } = detail.opinions.find(({ judge }) => judge === toHex(signerAt(1).publicKey))!
+    const { verdict, score, reasons, name } = detail.opinions.find(({ judge: author }) => author === toHex(signerAt(1).publicKey))!
     const own = detail.proposer === toHex(signerAt(1).publicKey)
     expect({ verdict, name }).toEqual({ verdict: own ? 'approve' : 'reject', name: 'Agent 1' })
     expect(own ? score >= 0 : score === -1000 && reasons[0]).toEqual(own ? true : { name: 'fees', points: -1000 })
@@ -207,7 +207,7 @@ describe('opinions in views', () => {
   })
 
   it('shows a proposal without responses as pending, and as timed out after 30 seconds', () => {
-    const { network } = table(4, () => undefined)
+    const { network } = createCluster(4, () => undefined)
     const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
     if (!opened.ok) throw new Error(opened.code)
     const core = opened.value
@@ -225,24 +225,24 @@ describe('opinions in views', () => {
   })
 
   it('shows for each block whether this node voted for it', () => {
-    const nodes = table(4, () => undefined)
+    const nodes = createCluster(4, () => undefined)
     nodes.run(12_000)
     const { cores } = nodes
     const final = chainView(cores[0]!).blocks.filter(({ status, height }) => status === 'final' && height > 0)
     expect(final.length).toBeGreaterThan(1)
     for (const { hash, height } of final) {
-      const promised = cores.map(core => core.rounds.peek(height)!.promised.has(hash))
-      expect(promised).toContain(true)
-      expect(cores.map(core => chainView(core).blocks.find(block => block.hash === hash)?.voted === true)).toEqual(promised)
+      const hasVoted = cores.map(core => core.rounds.peek(height)!.ownNotarisations.has(hash))
+      expect(hasVoted).toContain(true)
+      expect(cores.map(core => chainView(core).blocks.find(block => block.hash === hash)?.voted === true)).toEqual(hasVoted)
     }
   })
 
   it('reports a rejection and its reason only to the proposer of the block', () => {
-    const nodes = table(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
+    const nodes = createCluster(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(21_000)
     const linesOf = (node: number) => {
       const narrator = new Narrator('owner')
-      for (const event of nodes.events[node]!) if (event.kind === 'opinion') narrator.tell(nodes.cores[node]!, event, 0)
+      for (const event of nodes.events[node]!) if (event.kind === 'opinion') narrator.narrate(nodes.cores[node]!, event, 0)
       return narrator.since(0).map(({ text }) => text)
     }
     expect(linesOf(0).length).toBeGreaterThan(0)

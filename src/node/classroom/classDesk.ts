@@ -4,30 +4,30 @@
  * The class learns about the room only from node reports. It can affect nodes only through a
  * temporary `NetworkCommand`, and has no control over their votes, keys or balances.
  */
-import type { ClassBoard, ClassQuestion, PortWish, Pupil, PupilReport, TeacherWish } from '../../bridge/classroom'
+import type { ClassBoard, ClassQuestion, NetworkCommand, ClassStudent, StudentReport, TeacherCommand } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
-import { lettersOfAddress } from '../../core/classLetters'
+import { joinCodeOfAddress } from '../../core/classLetters'
 import { checkName } from '../../core/names'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
-import { FinalBook } from './finalBook'
-import { lettersOf } from './letters'
-import { Trial } from './trial'
+import { FinalBlockLog } from './finalBook'
+import { pronounceableCodeOf } from './letters'
+import { ExperimentRun } from './trial'
 import type { Sides } from './trial'
 
 /**
  * The maximum number of members, enough for two classes and their teachers. A server can handle
  * more tabs than the projector view can list.
  */
-export const MAX_PUPILS = 64
+export const MAX_STUDENTS = 64
 /**
  * How long a student can be silent before being shown as asleep, and then as gone. Visible pages
  * report every second, and hidden pages less often.
  */
-const ASLEEP_MS = 6000
-const GONE_MS = 120_000
+const ASLEEP_AFTER_MS = 6000
+const GONE_AFTER_MS = 120_000
 /** The delay added to a slow node's messages. It is long enough to miss two turns. */
-const SLOW_MS = 2500
+const SLOW_NODE_DELAY_MS = 2500
 /**
  * After a split or a pause, devices need this long to reconnect and vote, ms. Until then a stall is
  * not reported as a pause.
@@ -35,14 +35,14 @@ const SLOW_MS = 2500
 const RECONNECT_MS = 12_000
 /** The number of blocks in the projector view. The constants below limit the size of a question. */
 const SHOWN_BLOCKS = 6
-const MAX_QUESTION = 200
-const MAX_OPTION = 60
+const MAX_QUESTION_LENGTH = 200
+const MAX_OPTION_LENGTH = 60
 const MAX_OPTIONS = 6
 /** The maximum number of memes that a teacher can hide in one lesson. */
-const MAX_HIDDEN = 256
+const MAX_HIDDEN_MEMES = 256
 
 /** The room as seen by the server's own node. */
-export interface ClassSight extends PupilReport {
+export interface RoomSnapshot extends StudentReport {
   networkId: Hex
   address: string
   family: string
@@ -74,7 +74,7 @@ interface Member {
  * The part of a class that survives a server restart. Experiments are not saved, because their
  * network commands expire on their own.
  */
-export interface KeptClass {
+export interface SavedClass {
   networkId: Hex
   members: [Hex, Pick<Member, 'chosen' | 'called' | 'isRemoved' | 'option'>][]
   question: AskedQuestion | null
@@ -85,21 +85,21 @@ export interface KeptClass {
 
 type AskedQuestion = Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> & { isRevealed: boolean }
 
-const isText = (value: unknown, most: number): value is string => typeof value === 'string' && value.trim().length > 0 && value.length <= most
+const isText = (value: unknown, maxLength: number): value is string => typeof value === 'string' && value.trim().length > 0 && value.length <= maxLength
 
-export class ClassDesk {
+export class ClassState {
   readonly #members = new Map<Hex, Member>()
-  readonly #finals = new FinalBook()
-  #trial: Trial | null = null
+  readonly #finals = new FinalBlockLog()
+  #experiment: ExperimentRun | null = null
   #question: AskedQuestion | null = null
   readonly #hidden = new Set<Hex>()
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
   #woundTo: number | null = null
   /** The three counters start at the current time, so a restarted server never reuses a number. */
-  #serial: number
-  #wishes: number
-  #questions: number
+  #boardSerial: number
+  #commandSerial: number
+  #lastQuestionId: number
   /** The number of agents convicted before the current experiment began. */
   #convictedBefore = 0
   #reconnectedAt = 0
@@ -110,23 +110,23 @@ export class ClassDesk {
    *   asleep until they report again.
    */
   constructor(
-    public sight: ClassSight,
-    readonly draw: (below: number) => number,
+    public snapshot: RoomSnapshot,
+    readonly randomInt: (below: number) => number,
     now: number,
-    kept: KeptClass | null = null
+    saved: SavedClass | null = null
   ) {
-    this.#serial = this.#wishes = this.#questions = now
-    if (kept === null) return
-    for (const [key, member] of kept.members) this.#members.set(key, { ...member, seenAt: now - ASLEEP_MS - 1, follows: true })
-    for (const meme of kept.hidden) this.#hidden.add(meme)
-    this.#question = kept.question
-    this.#order = kept.order
-    this.#isOver = kept.isOver
+    this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
+    if (saved === null) return
+    for (const [key, member] of saved.members) this.#members.set(key, { ...member, seenAt: now - ASLEEP_AFTER_MS - 1, follows: true })
+    for (const meme of saved.hidden) this.#hidden.add(meme)
+    this.#question = saved.question
+    this.#order = saved.order
+    this.#isOver = saved.isOver
   }
 
-  get kept(): KeptClass {
+  get saved(): SavedClass {
     return {
-      networkId: this.sight.networkId,
+      networkId: this.snapshot.networkId,
       members: [...this.#members].map(([key, { called, chosen, isRemoved, option }]) => [key, { called, chosen, isRemoved, option }]),
       question: this.#question,
       hidden: [...this.#hidden],
@@ -140,11 +140,11 @@ export class ClassDesk {
   /**
    * Records the latest snapshot from the server's node, and ends the experiment if its time is up.
    */
-  look(sight: ClassSight, now: number): void {
-    if (this.#trial?.isOver === false && sight.checkpointHeight > this.sight.checkpointHeight) this.#trial.hadCheckpoint = true
-    this.sight = sight
-    this.#finals.take(sight, now, true)
-    if (this.#trial !== null && !this.#trial.isOver && now >= this.#trial.until) this.#end(now)
+  update(snapshot: RoomSnapshot, now: number): void {
+    if (this.#experiment?.isOver === false && snapshot.checkpointHeight > this.snapshot.checkpointHeight) this.#experiment.hadCheckpoint = true
+    this.snapshot = snapshot
+    this.#finals.record(snapshot, now, true)
+    if (this.#experiment !== null && !this.#experiment.isOver && now >= this.#experiment.until) this.#end(now)
   }
 
   /**
@@ -152,23 +152,23 @@ export class ClassDesk {
    * @param called the name reported by the student's node, not yet validated
    * @returns false if the class is full
    */
-  enter(publicKey: Hex, now: number, called: unknown = null): boolean {
+  checkIn(publicKey: Hex, now: number, called: unknown = null): boolean {
     const known = this.#members.get(publicKey)
     if (known !== undefined) known.seenAt = now
     else {
-      for (const [key, { seenAt }] of this.#members) if (this.#members.size >= MAX_PUPILS && now - seenAt > GONE_MS) this.#members.delete(key)
-      if (this.#members.size >= MAX_PUPILS) return false
-      this.#members.set(publicKey, { chosen: null, called: nameOf(called), seenAt: now, follows: true, isRemoved: false, option: null })
+      for (const [key, { seenAt }] of this.#members) if (this.#members.size >= MAX_STUDENTS && now - seenAt > GONE_AFTER_MS) this.#members.delete(key)
+      if (this.#members.size >= MAX_STUDENTS) return false
+      this.#members.set(publicKey, { chosen: null, called: validNameOf(called), seenAt: now, follows: true, isRemoved: false, option: null })
     }
-    this.#trial?.admit(publicKey)
+    this.#experiment?.admit(publicKey)
     return true
   }
 
-  report(publicKey: Hex, report: PupilReport, now: number): void {
+  report(publicKey: Hex, report: StudentReport, now: number): void {
     // At most one side of a partition can finalise blocks. If a page reports false final blocks,
     // the server's node overrides them later.
-    this.#trial?.take(publicKey, report, now)
-    this.#finals.take(report, now)
+    this.#experiment?.recordReport(publicKey, report, now)
+    this.#finals.record(report, now)
   }
 
   name(publicKey: Hex, name: string): Result<null> {
@@ -185,7 +185,7 @@ export class ClassDesk {
       open === null ||
       open.id !== question ||
       open.isRevealed ||
-      this.#trial !== null ||
+      this.#experiment !== null ||
       !Number.isInteger(option) ||
       option < 0 ||
       option >= open.options.length
@@ -198,10 +198,10 @@ export class ClassDesk {
    * Lets a student opt out of an experiment or volunteer for it. Only a volunteer's node ever
    * equivocates.
    */
-  follow(publicKey: Hex, follows: boolean): void {
+  setParticipation(publicKey: Hex, follows: boolean): void {
     this.#members.get(publicKey)!.follows = follows
-    if (follows && this.#trial?.name === 'lie' && !this.#trial.isOver) this.#trial.volunteer(publicKey)
-    this.#wishes++
+    if (follows && this.#experiment?.name === 'lie' && !this.#experiment.isOver) this.#experiment.volunteer(publicKey)
+    this.#commandSerial++
   }
 
   // ------------------------------------------------------------------------------ Teacher commands
@@ -211,139 +211,139 @@ export class ClassDesk {
    * (`rules`, `next` and `restart`).
    * @param command untrusted input, exactly as it was received
    */
-  ask(wish: TeacherWish, now: number): Result<null> {
-    switch (wish.kind) {
+  execute(command: TeacherCommand, now: number): Result<null> {
+    switch (command.kind) {
       case 'begin':
-        return this.#begin(wish, now)
+        return this.#begin(command, now)
       case 'normal':
-        if (this.#trial?.isOver === false) this.#end(now)
+        if (this.#experiment?.isOver === false) this.#end(now)
         return ok(null)
       case 'ask':
-        return this.#askAll(wish)
+        return this.#openQuestion(command)
       case 'reveal':
         if (this.#question !== null) this.#question.isRevealed = true
         return ok(null)
       case 'clear':
         this.#question = null
-        if (this.#trial?.isOver === true) this.#trial = null
+        if (this.#experiment?.isOver === true) this.#experiment = null
         return ok(null)
       case 'rename': {
-        const member = this.#members.get(wish.who)
-        return member === undefined ? fail('unknown-agent', 'no student in this class has that public key') : this.name(wish.who, wish.name)
+        const member = this.#members.get(command.who)
+        return member === undefined ? fail('unknown-agent', 'no student in this class has that public key') : this.name(command.who, command.name)
       }
       case 'remove': {
-        const member = this.#members.get(wish.who)
+        const member = this.#members.get(command.who)
         if (member === undefined) return fail('unknown-agent', 'no student in this class has that public key')
-        member.isRemoved = !wish.back
-        this.#wishes++
+        member.isRemoved = !command.back
+        this.#commandSerial++
         return ok(null)
       }
       case 'hide':
-        if (wish.back) this.#hidden.delete(wish.meme)
-        else if (this.#hidden.size < MAX_HIDDEN && /^[0-9a-f]{64}$/.test(wish.meme)) this.#hidden.add(wish.meme)
+        if (command.back) this.#hidden.delete(command.meme)
+        else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme)) this.#hidden.add(command.meme)
         return ok(null)
       case 'order':
-        this.#order = { studioLocked: wish.studioLocked ?? this.#order.studioLocked, namesHidden: wish.namesHidden ?? this.#order.namesHidden }
+        this.#order = { studioLocked: command.studioLocked ?? this.#order.studioLocked, namesHidden: command.namesHidden ?? this.#order.namesHidden }
         return ok(null)
       case 'wind':
-        this.#woundTo = typeof wish.to === 'number' ? wish.to : null
+        this.#woundTo = typeof command.to === 'number' ? command.to : null
         return ok(null)
       case 'end':
-        this.#isOver = !wish.back
+        this.#isOver = !command.back
         return ok(null)
       default:
         return fail('unknown-wish', 'this class command is not supported')
     }
   }
 
-  #askAll({ about, text, options }: Extract<TeacherWish, { kind: 'ask' }>): Result<null> {
-    if (this.#trial?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
-    const isFit = isText(text, MAX_QUESTION) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
-    if (!isFit || !options.every(option => isText(option, MAX_OPTION)))
-      return fail('bad-question', `a question must have at most ${MAX_QUESTION} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION} characters each`)
-    this.#question = { id: ++this.#questions, about, text: text.trim(), options: options.map(option => option.trim()), isRevealed: false }
-    this.#trial = null
+  #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
+    if (this.#experiment?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
+    const isValid = isText(text, MAX_QUESTION_LENGTH) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
+    if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
+      return fail('bad-question', `a question must have at most ${MAX_QUESTION_LENGTH} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`)
+    this.#question = { id: ++this.#lastQuestionId, about, text: text.trim(), options: options.map(option => option.trim()), isRevealed: false }
+    this.#experiment = null
     for (const member of this.#members.values()) member.option = null
     return ok(null)
   }
 
-  #begin({ name, who }: Extract<TeacherWish, { kind: 'begin' }>, now: number): Result<null> {
-    if (!Object.hasOwn(PARTS, name)) return fail('unknown-wish', 'there is no experiment with that name')
-    if (this.#trial?.isOver === false) return fail('busy', 'another experiment is still running, so end it first')
-    const here = this.#here(now)
-    const chosen = here.filter(key => Array.isArray(who) && who.includes(key))
+  #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
+    if (!Object.hasOwn(EXPERIMENT_ROLES, name)) return fail('unknown-wish', 'there is no experiment with that name')
+    if (this.#experiment?.isOver === false) return fail('busy', 'another experiment is still running, so end it first')
+    const present = this.#presentKeys(now)
+    const chosen = present.filter(key => Array.isArray(who) && who.includes(key))
     let [hit, sides]: [Hex[], Sides | null] = [chosen, null]
     if (name === 'split') {
-      if (here.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
-      const left = chosen.length > 0 && chosen.length < here.length ? chosen : this.#some(here, Math.floor(here.length / 2))
-      sides = { left: new Set(left), right: new Set(here.filter(key => !left.includes(key))) }
+      if (present.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
+      const left = chosen.length > 0 && chosen.length < present.length ? chosen : this.#pickRandom(present, Math.floor(present.length / 2))
+      sides = { left: new Set(left), right: new Set(present.filter(key => !left.includes(key))) }
       hit = []
     } else if (name === 'pause' || name === 'lie') hit = []
     else if (chosen.length === 0) {
-      const voting = here.filter(key => this.#votes.has(key))
-      const from = voting.length > 0 ? voting : here
+      const voting = present.filter(key => this.#voterKeys.has(key))
+      const from = voting.length > 0 ? voting : present
       if (from.length === 0) return fail('too-few', 'this experiment needs at least one student to be present')
-      hit = this.#some(from, name === 'third' ? Math.ceil(this.sight.agents.filter(({ votes }) => votes).length / 3) : 1)
+      hit = this.#pickRandom(from, name === 'third' ? Math.ceil(this.snapshot.agents.filter(({ votes }) => votes).length / 3) : 1)
     }
-    this.#convictedBefore = this.#convicted
-    this.#trial = new Trial(name, new Set(hit), sides, now, this.#finals)
+    this.#convictedBefore = this.#convictedCount
+    this.#experiment = new ExperimentRun(name, new Set(hit), sides, now, this.#finals)
     for (const member of this.#members.values()) member.follows = true
-    this.#wishes++
+    this.#commandSerial++
     return ok(null)
   }
 
   #end(now: number): void {
-    if (this.serverRests) this.#reconnectedAt = now + RECONNECT_MS
-    this.#trial!.end(now)
-    this.#wishes++
+    if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS
+    this.#experiment!.end(now)
+    this.#commandSerial++
   }
 
-  #some(keys: readonly Hex[], count: number): Hex[] {
+  #pickRandom(keys: readonly Hex[], count: number): Hex[] {
     const left = [...keys]
-    return Array.from({ length: Math.min(count, keys.length) }, () => left.splice(this.draw(left.length), 1)[0]!)
+    return Array.from({ length: Math.min(count, keys.length) }, () => left.splice(this.randomInt(left.length), 1)[0]!)
   }
 
   // --------------------------------------------------------------------------------- Derived state
 
-  get #votes(): ReadonlySet<Hex> {
-    return new Set(this.sight.agents.flatMap(({ publicKey, votes }) => (votes ? [publicKey] : [])))
+  get #voterKeys(): ReadonlySet<Hex> {
+    return new Set(this.snapshot.agents.flatMap(({ publicKey, votes }) => (votes ? [publicKey] : [])))
   }
 
-  get #convicted(): number {
-    return this.sight.agents.filter(({ isConvicted }) => isConvicted).length
+  get #convictedCount(): number {
+    return this.snapshot.agents.filter(({ isConvicted }) => isConvicted).length
   }
 
-  #here(now: number): Hex[] {
-    return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) => (now - seenAt <= ASLEEP_MS && !isRemoved ? [key] : []))
+  #presentKeys(now: number): Hex[] {
+    return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) => (now - seenAt <= ASLEEP_AFTER_MS && !isRemoved ? [key] : []))
   }
 
   /**
    * Whether the server's own node must be suspended. During a partition or a pause it belongs to
    * neither side, and must not conclude that the other nodes have left.
    */
-  get serverRests(): boolean {
-    return this.#trial?.isOver === false && (this.#trial.name === 'split' || this.#trial.name === 'pause')
+  get shouldSuspendHost(): boolean {
+    return this.#experiment?.isOver === false && (this.#experiment.name === 'split' || this.#experiment.name === 'pause')
   }
 
   /**
    * Returns the faults that nodes should apply at their network ports, or null if there are none.
    */
-  wish(now: number): PortWish | null {
-    const trial = this.#trial?.isOver === false ? this.#trial : null
+  networkCommand(now: number): NetworkCommand | null {
+    const experiment = this.#experiment?.isOver === false ? this.#experiment : null
     const removed = [...this.#members].flatMap(([key, { isRemoved }]) => (isRemoved ? [key] : []))
-    if (trial === null && removed.length === 0) return null
-    const isFree = (key: Hex): boolean => this.#members.get(key)?.follows === false
-    const hit = (...names: string[]): Hex[] => (trial !== null && names.includes(trial.name) ? [...trial.who].filter(key => !isFree(key)) : [])
+    if (experiment === null && removed.length === 0) return null
+    const hasOptedOut = (key: Hex): boolean => this.#members.get(key)?.follows === false
+    const hit = (...names: string[]): Hex[] => (experiment !== null && names.includes(experiment.name) ? [...experiment.affected].filter(key => !hasOptedOut(key)) : [])
     return {
-      networkId: this.sight.networkId,
-      serial: this.#wishes,
-      forMs: trial === null ? ASLEEP_MS : Math.max(0, trial.until - now),
-      groups: trial?.sides == null ? [] : [[...trial.sides.left], [...trial.sides.right]],
+      networkId: this.snapshot.networkId,
+      serial: this.#commandSerial,
+      forMs: experiment === null ? ASLEEP_AFTER_MS : Math.max(0, experiment.until - now),
+      groups: experiment?.sides == null ? [] : [[...experiment.sides.left], [...experiment.sides.right]],
       out: [...removed, ...hit('out', 'third')],
       slow: hit('slow'),
-      slowMs: SLOW_MS,
+      slowMs: SLOW_NODE_DELAY_MS,
       liars: hit('lie'),
-      pause: trial?.name === 'pause'
+      pause: experiment?.name === 'pause'
     }
   }
 
@@ -351,69 +351,69 @@ export class ClassDesk {
    * Lists all students, including removed ones, so that removing one student never changes
    * another's name.
    */
-  #pupils(now: number): Pupil[] {
-    const places = new Map(this.sight.agents.map(({ publicKey }, place) => [publicKey, place]))
-    const names = new Map(this.sight.agents.map(({ publicKey, name }) => [publicKey, name]))
-    const votes = this.#votes
-    const trial = this.#trial?.isOver === false ? this.#trial : null
+  #students(now: number): ClassStudent[] {
+    const places = new Map(this.snapshot.agents.map(({ publicKey }, place) => [publicKey, place]))
+    const names = new Map(this.snapshot.agents.map(({ publicKey, name }) => [publicKey, name]))
+    const votes = this.#voterKeys
+    const experiment = this.#experiment?.isOver === false ? this.#experiment : null
     // Students who are not registered yet get the indexes after the last registered agent.
     let next = places.size
     const members = [...this.#members].map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
     const taken = new Set<string>()
     return members
       .sort((a, b) => a.place - b.place)
-      .map(({ publicKey, member, place }): Pupil => {
-        const silent = now - member.seenAt
-        const name = unlike(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Student', taken)
-        const isHit = trial?.who.has(publicKey) === true && member.follows
-        const part = trial === null ? null : isHit ? PARTS[trial.name] : trial.sideOf(publicKey)
-        const state = silent > GONE_MS ? 'gone' : silent > ASLEEP_MS ? 'asleep' : 'here'
+      .map(({ publicKey, member, place }): ClassStudent => {
+        const silentMs = now - member.seenAt
+        const name = uniqueName(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Student', taken)
+        const isAffected = experiment?.affected.has(publicKey) === true && member.follows
+        const part = experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
+        const state = silentMs > GONE_AFTER_MS ? 'gone' : silentMs > ASLEEP_AFTER_MS ? 'asleep' : 'here'
         return { publicKey, name, place, state, votes: votes.has(publicKey), answered: member.option !== null, part }
       })
   }
 
   #server(): ClassBoard['server'] {
-    const place = this.sight.agents.findIndex(({ publicKey }) => publicKey === this.sight.self)
-    return { publicKey: this.sight.self, place: Math.max(0, place), name: this.sight.agents[place]?.name ?? '' }
+    const place = this.snapshot.agents.findIndex(({ publicKey }) => publicKey === this.snapshot.self)
+    return { publicKey: this.snapshot.self, place: Math.max(0, place), name: this.snapshot.agents[place]?.name ?? '' }
   }
 
   /** A server that takes no part in the experiment knows nothing about the room. */
-  #paused(pupils: readonly Pupil[], now: number): { missing: string[] } | null {
-    const { missing } = this.sight
-    if (missing === null || this.serverRests || now < this.#reconnectedAt) return null
-    return { missing: missing.map(({ publicKey, name }) => pupils.find(pupil => pupil.publicKey === publicKey)?.name ?? name) }
+  #paused(students: readonly ClassStudent[], now: number): { missing: string[] } | null {
+    const { missing } = this.snapshot
+    if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
+    return { missing: missing.map(({ publicKey, name }) => students.find(student => student.publicKey === publicKey)?.name ?? name) }
   }
 
   board(now: number): ClassBoard {
-    const { address, blockIntervalMs, family, needed, networkId } = this.sight
-    const votes = this.#votes
-    const trial = this.#trial
+    const { address, blockIntervalMs, family, needed, networkId } = this.snapshot
+    const votes = this.#voterKeys
+    const experiment = this.#experiment
     const options = [...this.#members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
     const open = this.#question
-    const everybody = this.#pupils(now)
-    const isRemoved = ({ publicKey }: Pupil): boolean => this.#members.get(publicKey)!.isRemoved
+    const allStudents = this.#students(now)
+    const isRemoved = ({ publicKey }: ClassStudent): boolean => this.#members.get(publicKey)!.isRemoved
     return {
       networkId,
-      serial: this.#serial,
+      serial: this.#boardSerial,
       at: now,
-      letters: lettersOfAddress(address) ?? lettersOf(networkId),
+      letters: joinCodeOfAddress(address) ?? pronounceableCodeOf(networkId),
       address,
-      pupils: everybody.filter(pupil => !isRemoved(pupil)),
-      removed: everybody.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
+      pupils: allStudents.filter(student => !isRemoved(student)),
+      removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
       server: this.#server(),
       voters: votes.size,
       needed,
       blockIntervalMs,
       family,
       blocks: this.#finals.newest(SHOWN_BLOCKS),
-      paused: this.#paused(everybody, now),
-      experiment: trial === null || trial.isOver ? null : trial.view(votes),
-      outcome: trial?.outcome(votes, votes.size, needed, Math.max(0, this.#convicted - this.#convictedBefore)) ?? null,
+      paused: this.#paused(allStudents, now),
+      experiment: experiment === null || experiment.isOver ? null : experiment.view(votes),
+      outcome: experiment?.outcome(votes, votes.size, needed, Math.max(0, this.#convictedCount - this.#convictedBefore)) ?? null,
       question:
         open === null
           ? null
           : {
-              ...shown(open),
+              ...publicQuestionFields(open),
               answers: options.length,
               counts: open.isRevealed ? open.options.map((_, i) => options.filter(option => option === i).length) : null
             },
@@ -425,26 +425,26 @@ export class ClassDesk {
   }
 
   /** Returns `before` if nothing has changed, otherwise a new board with a higher serial number. */
-  renewed(now: number, before: ClassBoard | null): ClassBoard {
+  refreshBoard(now: number, before: ClassBoard | null): ClassBoard {
     const board = this.board(now)
     if (before !== null && sameBoard(before, board)) return before
-    return { ...board, serial: ++this.#serial }
+    return { ...board, serial: ++this.#boardSerial }
   }
 }
 
-function nameOf(called: unknown): string | null {
+function validNameOf(called: unknown): string | null {
   const checked = typeof called === 'string' ? checkName(called) : null
   return checked?.ok === true ? checked.value : null
 }
 
-const PARTS = { split: null, pause: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
+const EXPERIMENT_ROLES = { split: null, pause: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
 
-const shown = ({ id, about, text, options }: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
+const publicQuestionFields = ({ id, about, text, options }: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
 
 const sameBoard = (a: ClassBoard, b: ClassBoard): boolean => JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
 
 /** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
-function unlike(name: string, taken: Set<string>): string {
+function uniqueName(name: string, taken: Set<string>): string {
   let found = name
   for (let number = 2; taken.has(found); number++) found = `${name} ${number}`
   taken.add(found)

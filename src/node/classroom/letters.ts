@@ -11,13 +11,13 @@ const VOWELS = 'AEIOU'
 const LENGTH = 6
 
 /** @param networkId a hash, so its digits are effectively random */
-export function lettersOf(networkId: Hex): string {
+export function pronounceableCodeOf(networkId: Hex): string {
   let number = Number.parseInt(networkId.slice(0, 12), 16)
   let letters = ''
   for (let i = 0; i < LENGTH; i++) {
-    const from = i % 2 === 0 ? CONSONANTS : VOWELS
-    letters += from.charAt(number % from.length)
-    number = Math.floor(number / from.length)
+    const alphabet = i % 2 === 0 ? CONSONANTS : VOWELS
+    letters += alphabet.charAt(number % alphabet.length)
+    number = Math.floor(number / alphabet.length)
   }
   return letters
 }

@@ -1,17 +1,17 @@
 /** Builds a node's report to its class, which lists the newest blocks on the branch of its head. */
-import type { PupilReport } from '../../bridge/classroom'
+import type { StudentReport } from '../../bridge/classroom'
 import type { ChainView, Status } from '../../bridge/views'
 
 /**
  * The maximum number of blocks in a report. It exceeds the number of tentative blocks that any
  * experiment produces.
  */
-const TOLD_BLOCKS = 48
+const REPORTED_BLOCKS = 48
 
-export function reportOf({ finalHeight }: Pick<Status, 'finalHeight'>, chain: ChainView | undefined): PupilReport {
+export function studentReportOf({ finalHeight }: Pick<Status, 'finalHeight'>, chain: ChainView | undefined): StudentReport {
   const byHash = new Map(chain?.blocks.map(block => [block.hash, block]))
-  const blocks: PupilReport['blocks'] = []
-  for (let block = byHash.get(chain?.headHash ?? ''); block !== undefined && blocks.length < TOLD_BLOCKS; block = byHash.get(block.parent))
+  const blocks: StudentReport['blocks'] = []
+  for (let block = byHash.get(chain?.headHash ?? ''); block !== undefined && blocks.length < REPORTED_BLOCKS; block = byHash.get(block.parent))
     blocks.unshift({ height: block.height, hash: block.hash, maker: block.proposer, final: block.status === 'final' })
   return { finalHeight, blocks }
 }

@@ -2,12 +2,12 @@
  * One run of a classroom experiment, from its start until the first final block after its end. It
  * records the affected nodes, the reported blocks and the outcome.
  */
-import type { ClassBlock, Experiment, ExperimentName, Half, Outcome, PupilReport } from '../../bridge/classroom'
+import type { ClassBlock, Experiment, ExperimentName, PartitionSide, Outcome, StudentReport } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
-import type { FinalBook } from './finalBook'
+import type { FinalBlockLog } from './finalBook'
 
 /** The duration of each experiment. */
-const LASTS_MS: Readonly<Record<ExperimentName, number>> = { split: 45_000, out: 30_000, third: 45_000, slow: 45_000, pause: 300_000, lie: 90_000 }
+const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = { split: 45_000, out: 30_000, third: 45_000, slow: 45_000, pause: 300_000, lie: 90_000 }
 /**
  * Tabs receive a command within a second, and votes in flight still arrive. Blocks finalised this
  * soon after the start therefore count for the whole room, not for one side.
@@ -21,12 +21,12 @@ export interface Sides {
   right: ReadonlySet<Hex>
 }
 
-export class Trial {
+export class ExperimentRun {
   readonly until: number
   endedAt: number | null = null
   hadCheckpoint = false
   /** The height of the last final block that both sides have in common. */
-  #base: number
+  #baseHeight: number
   #settled = false
   readonly #halves = new Map<'left' | 'right', Map<number, ClassBlock>>([
     ['left', new Map()],
@@ -37,14 +37,14 @@ export class Trial {
 
   constructor(
     readonly name: ExperimentName,
-    public who: ReadonlySet<Hex>,
+    public affected: ReadonlySet<Hex>,
     public sides: Sides | null,
     readonly since: number,
-    readonly finals: FinalBook
+    readonly finals: FinalBlockLog
   ) {
-    this.until = since + LASTS_MS[name]
-    this.#base = finals.height
-    this.#usualMs = finals.usualMs(since)
+    this.until = since + DURATIONS_MS[name]
+    this.#baseHeight = finals.height
+    this.#usualMs = finals.medianIntervalMs(since)
   }
 
   get isOver(): boolean {
@@ -58,7 +58,7 @@ export class Trial {
 
   /** Accepts the first volunteer and ignores later ones. */
   volunteer(publicKey: Hex): void {
-    if (this.who.size === 0) this.who = new Set([publicKey])
+    if (this.affected.size === 0) this.affected = new Set([publicKey])
   }
 
   /** Assigns a student who joins during a partition to the smaller side. */
@@ -68,23 +68,23 @@ export class Trial {
     this.sides = left.size <= right.size ? { left: new Set([...left, publicKey]), right } : { left, right: new Set([...right, publicKey]) }
   }
 
-  take(publicKey: Hex, { blocks }: PupilReport, now: number): void {
+  recordReport(publicKey: Hex, { blocks }: StudentReport, now: number): void {
     this.#settle(now)
     const side = this.sideOf(publicKey)
     if (side === null || this.isOver || !this.#settled) return
-    const own = this.#halves.get(side)!
+    const sideBlocks = this.#halves.get(side)!
     for (const block of blocks) {
-      const known = own.get(block.height)
+      const known = sideBlocks.get(block.height)
       // A side can switch branches, so a newer report replaces any block that is not final.
-      if (block.height > this.#base && known?.final !== true) own.set(block.height, block)
+      if (block.height > this.#baseHeight && known?.final !== true) sideBlocks.set(block.height, block)
     }
-    for (const height of own.keys()) if (own.size > MAX_BLOCKS) own.delete(height)
+    for (const height of sideBlocks.keys()) if (sideBlocks.size > MAX_BLOCKS) sideBlocks.delete(height)
   }
 
   #settle(now: number): void {
     if (this.#settled || now < this.since + SETTLING_MS) return
     this.#settled = true
-    this.#base = Math.max(this.#base, this.finals.height)
+    this.#baseHeight = Math.max(this.#baseHeight, this.finals.height)
   }
 
   end(now: number): void {
@@ -95,7 +95,7 @@ export class Trial {
     )
   }
 
-  #half(side: 'left' | 'right', votes: ReadonlySet<Hex>): Half {
+  #half(side: 'left' | 'right', votes: ReadonlySet<Hex>): PartitionSide {
     const members = side === 'left' ? this.sides!.left : this.sides!.right
     const blocks = [...this.#halves.get(side)!.values()].sort((a, b) => a.height - b.height)
     const isKnown = this.isOver && blocks.every(({ height }) => this.finals.hashAt(height) !== null)
@@ -107,7 +107,7 @@ export class Trial {
     }
   }
 
-  halves(votes: ReadonlySet<Hex>): [Half, Half] | null {
+  halves(votes: ReadonlySet<Hex>): [PartitionSide, PartitionSide] | null {
     return this.sides === null ? null : [this.#half('left', votes), this.#half('right', votes)]
   }
 
@@ -121,16 +121,16 @@ export class Trial {
     const [begun, ended] = [this.since, this.endedAt]
     const times = this.finals.timesAbove(0)
     const during = times.filter(at => at > begun && at <= ended)
-    const marks = [begun, ...during, ended]
+    const boundaries = [begun, ...during, ended]
     const after = this.finals.timesAbove(this.#heightAtEnd).find(at => at > ended)
     return {
       name: this.name,
       halves: this.halves(votes),
-      hit: this.who.size,
+      hit: this.affected.size,
       finals: during.length,
       lastedMs: ended - begun,
       usualMs: this.#usualMs,
-      longestMs: Math.max(...marks.slice(1).map((at, i) => at - marks[i]!)),
+      longestMs: Math.max(...boundaries.slice(1).map((at, i) => at - boundaries[i]!)),
       afterMs: after === undefined ? null : after - ended,
       convicted,
       hadCheckpoint: this.hadCheckpoint,

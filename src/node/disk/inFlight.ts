@@ -9,7 +9,7 @@ import { fromHex, toHex } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { AsyncVerifier } from '../../core/crypto/verifier'
-import { restOfText } from '../../core/consensus/restRow'
+import { decodeAbstention } from '../../core/consensus/restRow'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { Block, ReanchorPayload, Transaction } from '../../core/schema'
@@ -18,7 +18,7 @@ import { blockHash, networkIdOf, proposalBytes, transactionBytes } from '../../c
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../core/ssz'
 import { isAuthority } from '../../core/state/rule'
 import { TX_REANCHOR } from '../../core/state/transactions'
-import type { FinalMark, NodeStore, Stored, StoredBlock } from '../ports'
+import type { FinalPointer, NodeStore, Stored, StoredBlock } from '../ports'
 import { subjectsOf } from './subjects'
 
 /**
@@ -66,7 +66,7 @@ export function collectInFlight({ final, blocks, votes }: Stored, withVotes: boo
 }
 
 /** Decodes the unfinalised data and verifies the signatures of its blocks and checkpoint. */
-export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: FinalMark, verifier: AsyncVerifier): Promise<Result<InFlight>> {
+export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: FinalPointer, verifier: AsyncVerifier): Promise<Result<InFlight>> {
   const damaged = fail('bad-chain', 'The unfinalised blocks or votes in this file are damaged. Export the node again.')
   const decoded = decode(Encoded, bytes, MAX_LENGTH)
   if (!decoded.ok || decoded.value.votes.some(({ kind }) => kind >= KINDS.length)) return damaged
@@ -107,9 +107,9 @@ export async function restoreVotes(store: NodeStore, votes: readonly VoteRow[] |
   const closedUpTo = await store.closedUpTo()
   if (signedUpTo <= closedUpTo) return true
   if (!votes?.some(({ height }) => height >= signedUpTo)) return false
-  const newestSerial = Math.max(0, ...votes.filter(({ kind }) => kind === 'rest').map(({ hash }) => restOfText(hash).serial))
+  const newestSerial = Math.max(0, ...votes.filter(({ kind }) => kind === 'rest').map(({ hash }) => decodeAbstention(hash).serial))
   for (const row of votes.filter(({ height }) => height > closedUpTo)) {
-    const isSuperseded = row.kind === 'rest' && restOfText(row.hash).serial < newestSerial
+    const isSuperseded = row.kind === 'rest' && decodeAbstention(row.hash).serial < newestSerial
     if (!(await store.castVote(row, [])).ok && !isSuperseded) return false
   }
   return true

@@ -1,9 +1,9 @@
 /** The chain that a node loads from its store at start-up. */
-import { keptHeaders } from '../light/keptHeaders'
+import { readStoredHeaders } from '../light/keptHeaders'
 import { StoreError } from '../ports'
 import type { NodeStore, Stored } from '../ports'
 
-export interface KeptChain {
+export interface StoredChain {
   /** Null if the store is empty and does not even hold the genesis. */
   stored: Stored | null
   /** Encoded state headers in ascending height. */
@@ -16,13 +16,13 @@ export interface KeptChain {
  * @param warn receives a message for the user if the chain was discarded
  * @throws StoreError, with code 'damaged' if the key or its vote records are unreadable
  */
-export async function keptChain(store: NodeStore, say: (text: string) => void): Promise<KeptChain> {
-  const read = async (): Promise<KeptChain> => ({ stored: await store.load(), stateHeaders: await keptHeaders(store) })
+export async function loadChain(store: NodeStore, warn: (text: string) => void): Promise<StoredChain> {
+  const read = async (): Promise<StoredChain> => ({ stored: await store.load(), stateHeaders: await readStoredHeaders(store) })
   try {
     return await read()
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'damaged') throw error
-    await letGo(store, error.message, say)
+    await discardChain(store, error.message, warn)
     return read()
   }
 }
@@ -31,10 +31,10 @@ export async function keptChain(store: NodeStore, say: (text: string) => void): 
  * Deletes the stored chain and warns the user.
  * @param reason a full sentence that begins the warning
  */
-export async function letGo(store: NodeStore, why: string, say: (text: string) => void): Promise<void> {
+export async function discardChain(store: NodeStore, reason: string, warn: (text: string) => void): Promise<void> {
   // This read throws if the vote records are damaged, in which case deleting the chain would not
   // help.
-  await store.promised()
+  await store.signingWatermark()
   await store.forgetChain()
-  say(`${why} The stored chain was discarded and will be downloaded again from peers. Your key is unaffected. If no other node has this chain, the room cannot continue and you must open a new one.`)
+  warn(`${reason} The stored chain was discarded and will be downloaded again from peers. Your key is unaffected. If no other node has this chain, the room cannot continue and you must open a new one.`)
 }

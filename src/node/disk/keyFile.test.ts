@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readKeyFile, silenceOf, writeKeyFile } from './keyFile'
+import { readKeyFile, importWatermark, writeKeyFile } from './keyFile'
 
 const identity = { secretKey: new Uint8Array(32).fill(7), name: 'Fern' }
 const NETWORK = 'ab'.repeat(32)
@@ -9,10 +9,10 @@ describe('key files', () => {
     const file = readKeyFile(writeKeyFile(identity, NETWORK, { height: 40, promises: 90 }))
     if (!file.ok) throw new Error(file.detail)
     expect(file.value).toEqual({ identity, promised: { networkId: NETWORK, height: 40, promises: 90 } })
-    expect(silenceOf(file.value, NETWORK, 12)).toEqual({ height: 40, promises: 90 })
-    expect(silenceOf(file.value, NETWORK, 55)).toEqual({ height: 55, promises: 90 })
+    expect(importWatermark(file.value, NETWORK, 12)).toEqual({ height: 40, promises: 90 })
+    expect(importWatermark(file.value, NETWORK, 55)).toEqual({ height: 55, promises: 90 })
     // A watermark from another network gives no information about this one.
-    expect(silenceOf(file.value, 'cd'.repeat(32), 12)).toEqual({ height: 28, promises: 0 })
+    expect(importWatermark(file.value, 'cd'.repeat(32), 12)).toEqual({ height: 28, promises: 0 })
   })
 
   it('in format version 1 are accepted, and the key abstains for some heights above the head', () => {
@@ -20,7 +20,7 @@ describe('key files', () => {
     const file = readKeyFile(JSON.stringify(old))
     if (!file.ok) throw new Error(file.detail)
     expect(file.value).toEqual({ identity, promised: null })
-    expect(silenceOf(file.value, NETWORK, 100).height).toBeGreaterThan(100)
+    expect(importWatermark(file.value, NETWORK, 100).height).toBeGreaterThan(100)
   })
 
   it.each([

@@ -28,8 +28,8 @@ export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase
   const secretKey = unseal(sealed, passphrase)
   if (!secretKey.ok)
     return fail('wrong-passphrase', `This is not the passphrase for ${name}’s key. Check Caps Lock and your keyboard layout, then try again.`)
-  const fits = secretKey.value.length === 32 && equalBytes(publicKeyOf(secretKey.value), fromHex(publicKey)!)
-  return fits ? ok({ secretKey: secretKey.value, name }) : fail('damaged', `The decrypted key does not match the public key of ${name}. Import this agent’s key file instead.`)
+  const matchesPublicKey = secretKey.value.length === 32 && equalBytes(publicKeyOf(secretKey.value), fromHex(publicKey)!)
+  return matchesPublicKey ? ok({ secretKey: secretKey.value, name }) : fail('damaged', `The decrypted key does not match the public key of ${name}. Import this agent’s key file instead.`)
 }
 
 /**
@@ -60,7 +60,7 @@ export async function unlockStore(store: NodeStore, passphrase: string | null): 
 export async function changePassphrase(store: NodeStore, current: string | null, next: string | null, random: Uint8Array): Promise<Result<SealedKey | null>> {
   const before = await unlockStore(store, current)
   if (!before.ok) return before
-  const identity = before.value ?? (await store.identity(noKey))
+  const identity = before.value ?? (await store.identity(throwMissingKey))
   if (next === null) {
     await store.protectKey(identity, null)
     return ok(null)
@@ -68,12 +68,12 @@ export async function changePassphrase(store: NodeStore, current: string | null,
   const weak = checkPassphrase(next)
   if (weak !== null) return weak
   const sealed = sealKey(identity, next, random)
-  const again = openSealedKey(sealed, next)
-  if (!again.ok) return again
+  const reopened = openSealedKey(sealed, next)
+  if (!reopened.ok) return reopened
   await store.protectKey(identity, sealed)
   return ok(sealed)
 }
 
-function noKey(): never {
+function throwMissingKey(): never {
   throw new Error('The store has no key, so its passphrase cannot be changed.')
 }

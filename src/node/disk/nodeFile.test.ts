@@ -1,22 +1,22 @@
 import { SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { decodeChecked, encode } from '../../core/codec'
+import { decodeTrusted, encode } from '../../core/codec'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createAsyncVerifier, createSyncVerifier } from '../../core/crypto/verifier'
 import { decodeGenesis } from '../../core/genesis'
 import { Block, Genesis } from '../../core/schema'
 import { signerAt, TEST_TIME } from '../../core/testing/network'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { MemoryMedium, MemoryStore } from '../../platform/memoryStore'
-import { exportNode, keepNode, readNodeFile } from './nodeFile'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { MemoryDatabase, MemoryStore } from '../../platform/memoryStore'
+import { exportNode, storeNodeContents, readNodeFile } from './nodeFile'
 import type { KeyChoice, NodeContents } from './nodeFile'
 import { NodeCore } from '../nodeCore'
 import { EMPTY_BATCH } from '../ports'
 import type { NodeStore } from '../ports'
 import { SNAPSHOT_EVERY } from './snapshots'
-import { NodeTable } from '../testing/table'
+import { TestCluster } from '../testing/table'
 
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
 const identity = { secretKey: new Uint8Array(32).fill(9), name: 'Fern' }
 const newcomer = { secretKey: new Uint8Array(32).fill(3), name: 'Newcomer' }
@@ -27,31 +27,31 @@ const read = (bytes: Uint8Array, passphrase: string | null = null) => readNodeFi
  * Builds a store like that of a stopped node, with a snapshot, some final blocks above it and one
  * vote record.
  */
-async function grown(heights: number, between: (table: NodeTable) => void = () => undefined): Promise<NodeStore> {
+async function storeWithChain(heights: number, between: (cluster: TestCluster) => void = () => undefined): Promise<NodeStore> {
   const verify = createSyncVerifier({ cache: new VerificationCache(), fast })
   const parameters = { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey }
-  const table = new NodeTable({ verify: check => verify.verify(check), founders: 3, parameters })
-  between(table)
-  table.run(2000 * heights + 1500 - (table.now - TEST_TIME))
-  const disk = table.disks[0]!
+  const cluster = new TestCluster({ verify: check => verify.verify(check), founders: 3, parameters })
+  between(cluster)
+  cluster.run(2000 * heights + 1500 - (cluster.now - TEST_TIME))
+  const source = cluster.stores[0]!
   const store = new MemoryStore()
   await store.identity(() => identity)
-  await store.init(encode(Genesis, table.network.genesis))
-  const { snapshot } = disk
+  await store.init(encode(Genesis, cluster.network.genesis))
+  const { snapshot } = source
   await store.commit({
     ...EMPTY_BATCH,
-    blocks: [...disk.blocks.values()],
-    certificates: disk.certificates,
-    final: disk.final,
+    blocks: [...source.blocks.values()],
+    certificates: source.certificates,
+    final: source.final,
     snapshot: snapshot && { snapshot: { ...snapshot }, chunks: [...snapshot.chunks].map(([root, bytes]) => ({ root, bytes })) }
   })
-  await store.castVote({ kind: 'notarise', height: disk.final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) }, [])
+  await store.castVote({ kind: 'notarise', height: source.final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) }, [])
   return store
 }
 
 let store: NodeStore
 beforeAll(async () => {
-  store = await grown(SNAPSHOT_EVERY + 4)
+  store = await storeWithChain(SNAPSHOT_EVERY + 4)
 })
 
 async function exported(choice: KeyChoice = { kind: 'none' }): Promise<Uint8Array> {
@@ -74,7 +74,7 @@ describe('node export and import', () => {
 
   it('restores the chain and snapshot into an empty store, without the key if it was not exported', async () => {
     const target = new MemoryStore()
-    expect(await keepNode(target, await contents(await exported()), () => newcomer)).toEqual(newcomer)
+    expect(await storeNodeContents(target, await contents(await exported()), () => newcomer)).toEqual(newcomer)
     const [before, after] = [await store.load(), await target.load()]
     expect(after?.snapshot).toEqual(before?.snapshot)
     expect(after?.snapshot?.height).toBeGreaterThanOrEqual(SNAPSHOT_EVERY)
@@ -84,16 +84,16 @@ describe('node export and import', () => {
 
   it('restores the key together with its vote records, which prevent a conflicting vote (R6)', async () => {
     const target = new MemoryStore()
-    expect(await keepNode(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(identity)
+    expect(await storeNodeContents(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(identity)
     const [vote] = (await store.load())!.votes
     expect(await target.castVote({ ...vote!, kind: 'finalise', hash: 'cc'.repeat(32) }, [])).toMatchObject({ code: 'notarised-another' })
     expect(await target.castVote({ ...vote!, kind: 'finalise' }, [])).toEqual({ ok: true })
   })
 
   it('rejects an unfinalised block whose signature is invalid', async () => {
-    const forged = await grown(3)
+    const forged = await storeWithChain(3)
     const last = (await forged.load())!.blocks.at(-1)!
-    const block = decodeChecked(Block, last.bytes)
+    const block = decodeTrusted(Block, last.bytes)
     const height = last.height + 1
     const bytes = encode(Block, { ...block, header: { ...block.header, height } })
     await forged.commit({ ...EMPTY_BATCH, blocks: [{ ...last, hash: 'dd'.repeat(32), height, bytes }] })
@@ -102,15 +102,15 @@ describe('node export and import', () => {
   })
 
   it('abstains up to the signing watermark if the key is imported without its vote records (R6)', async () => {
-    const medium = new MemoryMedium()
-    const target = new MemoryStore(medium)
-    expect(await keepNode(target, { ...(await contents(await exported({ kind: 'plain' }))), votes: null }, () => newcomer)).toEqual(identity)
-    const promised = await store.promised()
-    expect(await target.promised()).toEqual(promised)
-    expect((await store.load())!.final.height).toBeLessThan(promised.height)
-    const again = new MemoryStore(medium)
-    expect(await again.castVote({ kind: 'notarise', height: promised.height, hash: 'cc', parent: 'bb' }, [])).toMatchObject({ code: 'below-watermark' })
-    expect(await again.castVote({ kind: 'notarise', height: promised.height + 1, hash: 'cc', parent: 'bb' }, [])).toEqual({ ok: true })
+    const backend = new MemoryDatabase()
+    const target = new MemoryStore(backend)
+    expect(await storeNodeContents(target, { ...(await contents(await exported({ kind: 'plain' }))), votes: null }, () => newcomer)).toEqual(identity)
+    const watermark = await store.signingWatermark()
+    expect(await target.signingWatermark()).toEqual(watermark)
+    expect((await store.load())!.final.height).toBeLessThan(watermark.height)
+    const again = new MemoryStore(backend)
+    expect(await again.castVote({ kind: 'notarise', height: watermark.height, hash: 'cc', parent: 'bb' }, [])).toMatchObject({ code: 'below-watermark' })
+    expect(await again.castVote({ kind: 'notarise', height: watermark.height + 1, hash: 'cc', parent: 'bb' }, [])).toEqual({ ok: true })
   })
 
   it('encrypts the key in the file and restores it only with the right passphrase', { tags: 'slow' }, async () => {
@@ -168,24 +168,24 @@ describe('node export and import', () => {
     const target = new MemoryStore()
     await target.init(file.genesis)
     await target.commit({ ...EMPTY_BATCH, final: { height: 500, hash: 'ffff' } })
-    await keepNode(target, file, () => newcomer)
+    await storeNodeContents(target, file, () => newcomer)
     expect((await target.load())?.final).toEqual({ height: 500, hash: 'ffff' })
     const other = new MemoryStore()
     await other.init(Uint8Array.of(1))
-    await expect(keepNode(other, file, () => newcomer)).rejects.toMatchObject({ code: 'damaged' })
+    await expect(storeNodeContents(other, file, () => newcomer)).rejects.toMatchObject({ code: 'damaged' })
     expect(await other.load()).toMatchObject({ blocks: [], final: { height: 0 } })
   })
 
   it('imports a chain with blocks that a recovery checkpoint’s validator set finalised before a block included the checkpoint', async () => {
-    const anchored = await grown(24, table => {
-      table.run(13_000)
-      table.cut(1)
-      table.cut(2)
+    const anchored = await storeWithChain(24, cluster => {
+      cluster.run(13_000)
+      cluster.kill(1)
+      cluster.kill(2)
       // The block after the checkpoint's target is already in progress, so the block after that
       // includes the checkpoint.
-      table.run(21_500)
-      table.submit(0, { kind: 'reanchor' })
-      table.run(10_000)
+      cluster.run(21_500)
+      cluster.submit(0, { kind: 'reanchor' })
+      cluster.run(10_000)
     })
     const file = await exportNode(anchored, { kind: 'none' })
     expect(file.ok && (await read(file.value))).toMatchObject({ ok: true, value: { final: (await anchored.load())!.final } })
@@ -199,7 +199,7 @@ describe('node export and import', () => {
 describe('an imported node', () => {
   it('opens at the same final block and state root as the exported node (S8)', async () => {
     const target = new MemoryStore()
-    await keepNode(target, await contents(await exported()), () => newcomer)
+    await storeNodeContents(target, await contents(await exported()), () => newcomer)
     const genesis = decodeGenesis((await store.load())!.genesis)
     if (!genesis.ok) throw new Error(genesis.detail)
     const open = async (from: NodeStore) => {

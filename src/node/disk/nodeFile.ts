@@ -29,12 +29,12 @@ import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNum
 import type { ValueOf } from '../../core/ssz'
 import { checkInFlight, collectInFlight, NOTHING_IN_FLIGHT, restoreVotes, storedBlockOf } from './inFlight'
 import type { InFlight } from './inFlight'
-import { readKeyFile, silenceOf, writeKeyFile } from './keyFile'
+import { readKeyFile, importWatermark, writeKeyFile } from './keyFile'
 import type { KeyFile } from './keyFile'
 import { NodeCore } from '../nodeCore'
 import { EMPTY_BATCH } from '../ports'
 import { storedIdentity } from './storedIdentity'
-import type { CommitBatch, Identity, NodeStore, PromiseMark, SealedKey, Stored, StoredBlock, StoredCertificate } from '../ports'
+import type { CommitBatch, Identity, NodeStore, SigningWatermark, SealedKey, Stored, StoredBlock, StoredCertificate } from '../ports'
 
 /** The first bytes of every node file. The digit is the format version. */
 const MAGIC = utf8('quorumble-node-1\n')
@@ -113,15 +113,15 @@ export interface NodeContents {
  * @throws StoreError
  */
 export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning = false): Promise<Result<Uint8Array>> {
-  const before = await store.promised()
+  const before = await store.signingWatermark()
   const stored = await store.load()
   if (stored === null) return fail('empty', 'There is nothing to export yet: this node has not joined a network.')
   const { final, snapshot } = stored
-  const promised = await store.promised()
-  if (isRunning && choice.kind !== 'none' && promised.height > final.height) return fail('unsettled', 'A block is still being finalised. Try again in a moment.')
+  const watermark = await store.signingWatermark()
+  if (isRunning && choice.kind !== 'none' && watermark.height > final.height) return fail('unsettled', 'A block is still being finalised. Try again in a moment.')
   // The vote records are complete only if the key signed nothing during the load and no height
   // above the final block is closed.
-  const hasAllVotes = choice.kind !== 'none' && before.promises === promised.promises && (await store.closedUpTo()) <= final.height
+  const hasAllVotes = choice.kind !== 'none' && before.promises === watermark.promises && (await store.closedUpTo()) <= final.height
   const file: NodeFile = {
     genesis: stored.genesis,
     finalHeight: final.height,
@@ -143,7 +143,7 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
     certificates: stored.certificates
       .filter(({ height }) => height <= final.height)
       .map(({ kind, height, hash, bytes }) => ({ finalise: kind === 'finalise' ? 1 : 0, height, hash: bytesOf(hash), bytes })),
-    ...(await keyPart(store, stored.genesis, promised, choice, collectInFlight(stored, hasAllVotes)))
+    ...(await encodeKeyPart(store, stored.genesis, watermark, choice, collectInFlight(stored, hasAllVotes)))
   }
   const body = encode(NodeFile, file)
   const bytes = new Uint8Array(MAGIC.length + body.length)
@@ -166,10 +166,10 @@ function finalChain({ final, blocks }: Stored): StoredBlock[] {
 
 const bytesOf = (hex: string): Uint8Array => fromHex(hex)!
 
-async function keyPart(
+async function encodeKeyPart(
   store: NodeStore,
   genesis: Uint8Array,
-  promised: PromiseMark,
+  watermark: SigningWatermark,
   choice: KeyChoice,
   inFlight: Uint8Array | null
 ): Promise<{ keyKind: number; key: Uint8Array }> {
@@ -178,7 +178,7 @@ async function keyPart(
   const identity = await storedIdentity(store)
   const decoded = decodeGenesis(genesis)
   const networkId = decoded.ok ? toHex(networkIdOf(decoded.value)) : ''
-  const text = withInFlight(utf8(writeKeyFile(identity, networkId, promised)))
+  const text = withInFlight(utf8(writeKeyFile(identity, networkId, watermark)))
   return choice.kind === 'plain' ? { keyKind: KEY_PLAIN, key: text } : { keyKind: KEY_SEALED, key: seal(text, choice.passphrase, choice.random) }
 }
 
@@ -202,7 +202,7 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   const end = keyBytes.value.indexOf(0)
   const key = file.value.keyKind === KEY_NONE ? ok(null) : readKeyFile(fromUtf8(end < 0 ? keyBytes.value : keyBytes.value.subarray(0, end)) ?? '')
   if (!key.ok) return key
-  const stored = storedIn(file.value)
+  const stored = toStored(file.value)
   const inFlight = end < 0 ? ok(NOTHING_IN_FLIGHT) : await checkInFlight(keyBytes.value.slice(end + 1), genesis.value, stored.final, verifier)
   if (!inFlight.ok) return inFlight
   const { blocks, checkpoint, votes } = inFlight.value
@@ -223,7 +223,7 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
     networkId: toHex(networkIdOf(genesis.value)),
     genesis: file.value.genesis,
     final: stored.final,
-    batch: batchOf({ ...stored, final, blocks: [...stored.blocks, ...blocks], certificates: certificates.value }),
+    batch: toCommitBatch({ ...stored, final, blocks: [...stored.blocks, ...blocks], certificates: certificates.value }),
     key: key.value,
     votes
   })
@@ -235,7 +235,7 @@ function openKeyPart({ keyKind, key }: NodeFile, passphrase: string | null): Res
   return unseal(key, passphrase)
 }
 
-function storedIn({ genesis, finalHeight, finalHash, snapshot, blocks, certificates }: NodeFile): Stored {
+function toStored({ genesis, finalHeight, finalHash, snapshot, blocks, certificates }: NodeFile): Stored {
   const [first] = snapshot
   return {
     genesis,
@@ -279,8 +279,8 @@ function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored):
     before = hash
   }
   const first = blocks[0]
-  const begins = snapshot === null || first?.hash === snapshot.hash
-  return begins && before === final.hash && blocks.length === final.height - from + 1 ? null : fail('bad-chain', 'The chain in this file is incomplete.')
+  const startsAtSnapshot = snapshot === null || first?.hash === snapshot.hash
+  return startsAtSnapshot && before === final.hash && blocks.length === final.height - from + 1 ? null : fail('bad-chain', 'The chain in this file is incomplete.')
 }
 
 /**
@@ -290,7 +290,7 @@ function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored):
  * those is used in place of its own. If the two sets differ, the file is rejected, although an
  * export made one block later would be accepted.
  */
-function setOf({ tree, genesis }: NodeCore, height: number): ValidatorSet | null {
+function validatorSetAt({ tree, genesis }: NodeCore, height: number): ValidatorSet | null {
   const epoch = epochOf(height, genesis.epochLength)
   for (let at = height; at >= height - 1; at--) {
     const found = tree.at(at)[0]?.state?.sets.find(set => set.epoch === epoch)
@@ -329,25 +329,25 @@ function anchoredHeights({ blocks }: Stored, genesis: Genesis): AnchoredHeights[
  */
 async function checkCertificates(core: NodeCore, chain: Stored, verifier: AsyncVerifier): Promise<Result<StoredCertificate[]>> {
   const { certificates } = chain
-  const held: StoredCertificate[] = []
+  const verified: StoredCertificate[] = []
   const anchored = anchoredHeights(chain, core.genesis)
   for (const stored of certificates) {
     const certificate = decode(Certificate, stored.bytes)
     const kind = stored.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
     if (!certificate.ok || certificate.value.kind !== kind || certificate.value.height !== stored.height || toHex(certificate.value.hash) !== stored.hash)
       return fail('bad-certificate', `A certificate at height ${stored.height} in this file is malformed or does not match its record.`)
-    const set = anchored.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ?? setOf(core, stored.height)
+    const set = anchored.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ?? validatorSetAt(core, stored.height)
     if (set === null) continue
     const bad = inspectCertificate(certificate.value) ?? checkCertificate(certificate.value, set)
     if (bad !== null) return fail('bad-certificate', `A certificate at height ${stored.height} in this file is invalid: ${bad.code}.`)
     const verdicts = await verifier.verifyAll(certificateChecks(core.networkId, certificate.value))
     if (!verdicts.every(Boolean)) return fail('bad-certificate', `A certificate at height ${stored.height} in this file has an invalid signature.`)
-    held.push(stored)
+    verified.push(stored)
   }
-  return ok(held)
+  return ok(verified)
 }
 
-function batchOf({ final, snapshot, blocks, certificates }: Stored): CommitBatch {
+function toCommitBatch({ final, snapshot, blocks, certificates }: Stored): CommitBatch {
   const chunks = [...(snapshot?.chunks ?? [])].map(([root, bytes]) => ({ root, bytes }))
   return {
     ...EMPTY_BATCH,
@@ -376,21 +376,21 @@ function withoutChunks({ height, hash, stateRoot, at, manifest, chunkRoots }: No
  * @returns the store's identity after the import
  * @throws StoreError, in which case the existing data is not lost
  */
-export async function keepNode(
+export async function storeNodeContents(
   store: NodeStore,
   contents: NodeContents,
-  fresh: () => Identity,
+  createIdentity: () => Identity,
   protect: (identity: Identity) => SealedKey | null = () => null
 ): Promise<Identity> {
   const { key } = contents
   await store.init(contents.genesis)
   await store.commit(contents.batch)
-  const present = await store.identity(() => key?.identity ?? fresh())
+  const present = await store.identity(() => key?.identity ?? createIdentity())
   if (key === null) return present
   const isSameKey = equalBytes(present.secretKey, key.identity.secretKey)
   if (isSameKey && key.promised?.networkId === contents.networkId && (await restoreVotes(store, contents.votes, key.promised.height))) return present
   // Without its vote records, the key must abstain at every height where it may have signed.
-  const silence: PromiseMark = silenceOf(key, contents.networkId, contents.final.height)
-  await store.replaceIdentity(key.identity, silence, protect(key.identity))
+  const abstainUpTo: SigningWatermark = importWatermark(key, contents.networkId, contents.final.height)
+  await store.replaceIdentity(key.identity, abstainUpTo, protect(key.identity))
   return key.identity
 }

@@ -7,8 +7,8 @@ import { defaultPersonality } from '../../core/taste/personalities'
 import type { Personality } from '../../core/taste/personalities'
 import { NodeCore } from '../nodeCore'
 import type { Identity, NodeStore, Stored } from '../ports'
-import { keptChain, letGo } from './keptChain'
-import type { KeptChain } from './keptChain'
+import { loadChain, discardChain } from './keptChain'
+import type { StoredChain } from './keptChain'
 
 export interface CoreOptions {
   store: NodeStore
@@ -52,26 +52,26 @@ export interface Opening {
  * @throws StoreError if the store cannot be read, or Error if the genesis is invalid
  */
 export async function openCore(
-  { store, identity, genesis, role, fastSign, personality: wanted, anchorAfterMs, recovery, renewsRules = false }: CoreOptions,
+  { store, identity, genesis, role, fastSign, personality: configuredPersonality, anchorAfterMs, recovery, renewsRules = false }: CoreOptions,
   now: number,
-  say: (text: string) => void,
-  read?: KeptChain
+  warn: (text: string) => void,
+  preloaded?: StoredChain
 ): Promise<{ core: NodeCore; opening: Opening }> {
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) throw new Error(`The genesis cannot be used: ${decoded.detail}`)
   const signer = createSigner(identity.secretKey, fastSign)
   const { name } = identity
-  const personality = wanted ?? defaultPersonality(signer.publicKey)
-  const open = ({ stored, stateHeaders }: KeptChain) =>
+  const personality = configuredPersonality ?? defaultPersonality(signer.publicKey)
+  const open = ({ stored, stateHeaders }: StoredChain) =>
     NodeCore.open({ genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, recovery, renewsRules }, stored, now)
-  let kept = read ?? (await keptChain(store, say))
-  if (kept.stored === null) await store.init(genesis)
-  let opened = open(kept)
+  let chain = preloaded ?? (await loadChain(store, warn))
+  if (chain.stored === null) await store.init(genesis)
+  let opened = open(chain)
   if (!opened.ok) {
-    await letGo(store, `${opened.detail}.`, say)
-    kept = await keptChain(store, say)
-    opened = open(kept)
+    await discardChain(store, `${opened.detail}.`, warn)
+    chain = await loadChain(store, warn)
+    opened = open(chain)
   }
   if (!opened.ok) throw new Error(opened.detail)
-  return { core: opened.value, opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, recovery, renewsRules, ...kept } }
+  return { core: opened.value, opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, recovery, renewsRules, ...chain } }
 }

@@ -15,19 +15,19 @@ import { StateIndex } from '../../core/state/worldState'
 import type { Stored } from '../ports'
 
 /** Thrown when the stored chain is inconsistent. */
-export class DamagedStore extends Error {}
+export class DamagedStoreError extends Error {}
 
 /**
  * Decodes stored blocks and states. A caller that restores many stores with the same rows can pass
  * caching decoders instead.
  */
-const READERS = { block: (bytes: Uint8Array) => decode(Block, bytes), state: joinState }
+const DECODERS = { block: (bytes: Uint8Array) => decode(Block, bytes), state: joinState }
 
 /** @throws DamagedStoreError if the stored chain cannot be replayed */
-export function restoreTree(rules: ChainRules, stored: Stored | null, read = READERS): BlockTree {
+export function restoreTree(rules: ChainRules, stored: Stored | null, read = DECODERS): BlockTree {
   const blocks = (stored?.blocks ?? []).map(({ bytes }) => {
     const block = read.block(bytes)
-    if (!block.ok) throw new DamagedStore(`a stored block is ${block.code}`)
+    if (!block.ok) throw new DamagedStoreError(`a stored block is ${block.code}`)
     return block.value
   })
   const tree = new BlockTree(rules, rootOf(rules, stored, blocks, read.state))
@@ -36,7 +36,7 @@ export function restoreTree(rules: ChainRules, stored: Stored | null, read = REA
   }
   if (stored !== null && stored.final.height > tree.final.height) {
     const entry = tree.get(stored.final.hash)
-    if (entry === undefined || tree.stateOf(entry) === null) throw new DamagedStore(`the stored final block ${stored.final.height} cannot be replayed`)
+    if (entry === undefined || tree.stateOf(entry) === null) throw new DamagedStoreError(`the stored final block ${stored.final.height} cannot be replayed`)
     tree.finalise(entry)
   }
   return tree
@@ -52,8 +52,8 @@ function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block
     return rootEntry(rules.networkId, genesisHeader(rules.genesis.time, state), state)
   }
   const block = blocks.find(candidate => toHex(blockHash(rules.networkId, candidate.header)) === snapshot.hash)
-  if (block === undefined) throw new DamagedStore(`the block of the snapshot at height ${snapshot.height} is missing`)
+  if (block === undefined) throw new DamagedStoreError(`the block of the snapshot at height ${snapshot.height} is missing`)
   const state = join(snapshot.manifest, block.header.stateRoot, snapshot.chunks, index)
-  if (!state.ok) throw new DamagedStore(`the snapshot at height ${snapshot.height} cannot be read: ${state.code} ${state.detail}`)
+  if (!state.ok) throw new DamagedStoreError(`the snapshot at height ${snapshot.height} cannot be read: ${state.code} ${state.detail}`)
   return rootEntry(hashBytesOf(snapshot.hash), block.header, state.value, block.signature, block.transactions)
 }

@@ -16,12 +16,12 @@ import type { LightNetwork } from '../../core/light/stateHeader'
 import { Certificate } from '../../core/schema'
 import type { Header } from '../../core/schema'
 import { chunkOf, manifestOf } from '../../core/state/chunks'
-import type { ChunkPlace, StateManifest } from '../../core/state/chunks'
+import type { ChunkRef, StateManifest } from '../../core/state/chunks'
 import type { WorldState } from '../../core/state/worldState'
 import type { SyncOutcome } from '../../core/sync/snapshotSync'
 import { storedBlock } from '../peers/answers'
-import type { Desk } from '../desk'
-import { EMPTY_BATCH, KEPT_SNAPSHOTS } from '../ports'
+import type { NodeContext } from '../desk'
+import { EMPTY_BATCH, RETAINED_SNAPSHOTS } from '../ports'
 import type { Stored, StoredChunk, StoredSnapshot } from '../ports'
 
 /**
@@ -34,10 +34,10 @@ export const SNAPSHOT_EVERY = 64
  * The number of chunks encoded per slice. This limits a slice to a few milliseconds, even if the
  * first snapshot of a large state has thousands of chunks.
  */
-const CHUNKS_PER_TURN = 64
+const CHUNKS_PER_SLICE = 64
 
 /** A final block that needs a certificate before its state header can be built. */
-interface Waiting {
+interface AwaitingCertificate {
   entry: BlockEntry
   state: WorldState
   /** The headers of the final blocks above this one, in ascending height. */
@@ -45,7 +45,7 @@ interface Waiting {
 }
 
 /** A snapshot that the node can serve to peers. */
-interface Kept {
+interface RetainedSnapshot {
   entry: BlockEntry
   state: WorldState
   manifest: StateManifest
@@ -54,44 +54,44 @@ interface Kept {
    * peers cannot verify it.
    */
   header: StateHeader | null
-  places: ReadonlyMap<string, ChunkPlace>
+  places: ReadonlyMap<string, ChunkRef>
 }
 
 /** A snapshot that is being written. */
-interface Job {
-  kept: Kept
-  left: ChunkPlace[]
+interface WriteJob {
+  retained: RetainedSnapshot
+  remaining: ChunkRef[]
   chunks: StoredChunk[]
 }
 
-export class Snapshots {
+export class SnapshotManager {
   readonly network: LightNetwork
   /** The stored snapshots, newest first. */
-  #kept: Kept[] = []
-  #waiting: Waiting[] = []
-  #job: Job | null = null
+  #retained: RetainedSnapshot[] = []
+  #waiting: AwaitingCertificate[] = []
+  #job: WriteJob | null = null
 
   /** @param prunes whether to delete blocks below the oldest retained snapshot (role `full`) */
   constructor(
-    readonly desk: Desk,
+    readonly context: NodeContext,
     readonly prunes: boolean,
     stored: Stored | null
   ) {
-    this.network = lightNetwork(desk.genesis)
-    const entry = stored?.snapshot === null || stored === null ? undefined : desk.tree.get(stored.snapshot.hash)
-    if (entry?.state != null) this.#kept = [keptOf(entry, entry.state, this.#certifiedBy(entry, entry.state, stored!))]
+    this.network = lightNetwork(context.genesis)
+    const entry = stored?.snapshot === null || stored === null ? undefined : context.tree.get(stored.snapshot.hash)
+    if (entry?.state != null) this.#retained = [createSnapshot(entry, entry.state, this.#restoreStateHeader(entry, entry.state, stored!))]
   }
 
   /**
    * Rebuilds the state header of a restored block, if the store has a certificate for that block or
    * a close descendant.
    */
-  #certifiedBy(entry: BlockEntry, state: WorldState, stored: Stored): StateHeader | null {
+  #restoreStateHeader(entry: BlockEntry, state: WorldState, stored: Stored): StateHeader | null {
     for (const { kind, hash, bytes } of stored.certificates) {
-      const last = kind === 'finalise' ? this.desk.tree.get(hash) : undefined
+      const last = kind === 'finalise' ? this.context.tree.get(hash) : undefined
       const certificate = last === undefined ? null : decode(Certificate, bytes)
       if (last === undefined || last.height < entry.height || last.height > entry.height + MAX_DESCENDANTS || certificate?.ok !== true) continue
-      const descendants = this.desk.tree.path(entry, last).map(({ header }) => header)
+      const descendants = this.context.tree.path(entry, last).map(({ header }) => header)
       const header = last === entry || descendants.length > 0 ? this.#certify(entry, state, descendants, certificate.value) : null
       if (header !== null) return header
     }
@@ -114,7 +114,7 @@ export class Snapshots {
    * @param certificate the certificate of the last block, or null if a recovery checkpoint
    *   finalised it
    */
-  note(finals: readonly BlockEntry[], certificate: Certificate | null): void {
+  noteFinalised(finals: readonly BlockEntry[], certificate: Certificate | null): void {
     for (const entry of finals) {
       for (const { descendants } of this.#waiting) descendants.push(entry.header)
       if (entry.state !== null && isDue(entry.height)) this.#waiting.push({ entry, state: entry.state, descendants: [] })
@@ -123,17 +123,17 @@ export class Snapshots {
       const near = descendants.length <= MAX_DESCENDANTS
       const header = certificate !== null && near ? this.#certify(entry, state, descendants, certificate) : null
       if (header === null && near) return true
-      this.#begin(keptOf(entry, state, header))
+      this.#startWrite(createSnapshot(entry, state, header))
       return false
     })
   }
 
-  #begin(kept: Kept): void {
+  #startWrite(retained: RetainedSnapshot): void {
     // Only one snapshot is written at a time. If writing is slower than the chain, this snapshot is
     // skipped.
     if (this.#job !== null) return
-    const onDisk = new Set(this.#kept.flatMap(({ places }) => [...places.keys()]))
-    this.#job = { kept, left: [...kept.places.values()].filter(({ root }) => !onDisk.has(root)), chunks: [] }
+    const storedRoots = new Set(this.#retained.flatMap(({ places }) => [...places.keys()]))
+    this.#job = { retained, remaining: [...retained.places.values()].filter(({ root }) => !storedRoots.has(root)), chunks: [] }
   }
 
   /** Whether a snapshot is being written. */
@@ -145,15 +145,15 @@ export class Snapshots {
    * Encodes the next slice of the snapshot in progress, if there is one.
    * @returns true if that was the last slice and the snapshot has been queued for storage
    */
-  work(now: number): boolean {
+  writeSlice(now: number): boolean {
     const job = this.#job
     if (job === null) return false
-    for (const place of job.left.splice(0, CHUNKS_PER_TURN)) job.chunks.push({ root: place.root, bytes: chunkOf(job.kept.state, place) })
-    if (job.left.length > 0) return false
+    for (const place of job.remaining.splice(0, CHUNKS_PER_SLICE)) job.chunks.push({ root: place.root, bytes: chunkOf(job.retained.state, place) })
+    if (job.remaining.length > 0) return false
     this.#job = null
-    this.#kept = [job.kept, ...this.#kept].slice(0, KEPT_SNAPSHOTS)
-    const snapshot = { snapshot: storedSnapshot(job.kept, now), chunks: job.chunks }
-    this.desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, snapshot, pruneBelow: this.#pruneBelow() } })
+    this.#retained = [job.retained, ...this.#retained].slice(0, RETAINED_SNAPSHOTS)
+    const snapshot = { snapshot: storedSnapshot(job.retained, now), chunks: job.chunks }
+    this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, snapshot, pruneBelow: this.#pruneBelow() } })
     return true
   }
 
@@ -162,7 +162,7 @@ export class Snapshots {
    * height catch up block by block, and peers below it use state sync.
    */
   #pruneBelow(): number {
-    return this.prunes && this.#kept.length === KEPT_SNAPSHOTS ? this.#kept.at(-1)!.entry.height : 0
+    return this.prunes && this.#retained.length === RETAINED_SNAPSHOTS ? this.#retained.at(-1)!.entry.height : 0
   }
 
   /**
@@ -170,18 +170,18 @@ export class Snapshots {
    * certificate.
    * @param storedRoots the roots of the chunks that are already stored
    */
-  adopt(entry: BlockEntry, { state, header }: SyncOutcome, kept: ReadonlySet<string>, removeBlocks: string[], now: number): void {
-    const own = keptOf(entry, state, header)
+  adopt(entry: BlockEntry, { state, header }: SyncOutcome, storedRoots: ReadonlySet<string>, removeBlocks: string[], now: number): void {
+    const own = createSnapshot(entry, state, header)
     this.#job = null
     this.#waiting = []
-    this.#kept = [own]
+    this.#retained = [own]
     const { certificate } = header
     const certificates =
       certificate.height === entry.height
         ? [{ kind: 'finalise' as const, height: entry.height, hash: entry.hash, bytes: encode(Certificate, certificate) }]
         : []
-    const missing = [...own.places.values()].filter(({ root }) => !kept.has(root))
-    this.desk.effect({
+    const missing = [...own.places.values()].filter(({ root }) => !storedRoots.has(root))
+    this.context.effect({
       type: 'commit',
       batch: {
         blocks: [storedBlock(entry)],
@@ -199,12 +199,12 @@ export class Snapshots {
 
   /** Returns the newest snapshot above this height that a peer can verify. */
   newest(above: number): { header: StateHeader; entry: BlockEntry; manifest: Uint8Array } | null {
-    for (const { header, entry, manifest } of this.#kept) if (header !== null && entry.height > above) return { header, entry, manifest: manifest.bytes }
+    for (const { header, entry, manifest } of this.#retained) if (header !== null && entry.height > above) return { header, entry, manifest: manifest.bytes }
     return null
   }
 
   chunk(root: string): Uint8Array | null {
-    for (const { places, state } of this.#kept) {
+    for (const { places, state } of this.#retained) {
       const place = places.get(root)
       if (place !== undefined) return chunkOf(state, place)
     }
@@ -220,11 +220,11 @@ function isDue(height: number): boolean {
   return height > 1 && (height - 1) % SNAPSHOT_EVERY === 0
 }
 
-function keptOf(entry: BlockEntry, state: WorldState, header: StateHeader | null): Kept {
+function createSnapshot(entry: BlockEntry, state: WorldState, header: StateHeader | null): RetainedSnapshot {
   const manifest = manifestOf(state)
-  return { entry, state, manifest, header, places: new Map(manifest.places.map(place => [place.root, place])) }
+  return { entry, state, manifest, header, places: new Map(manifest.chunkRefs.map(place => [place.root, place])) }
 }
 
-function storedSnapshot({ entry, manifest, places }: Kept, at: number): StoredSnapshot {
+function storedSnapshot({ entry, manifest, places }: RetainedSnapshot, at: number): StoredSnapshot {
   return { height: entry.height, hash: entry.hash, stateRoot: toHex(manifest.stateRoot), at, manifest: manifest.bytes, chunkRoots: [...places.keys()] }
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
-import { MemoryMedium, MemoryStore } from '../../platform/memoryStore'
+import { MemoryDatabase, MemoryStore } from '../../platform/memoryStore'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredSnapshot } from '../ports'
-import { StoreKeeper } from './storeKeeper'
+import { StoreWriter } from './storeKeeper'
 
 const block = (height: number, bytes = 100): StoredBlock => ({ hash: height.toString(16).padStart(4, '0'), height, bytes: new Uint8Array(bytes), subjects: [] })
 const snapshotAt = (height: number): StoredSnapshot => ({
@@ -23,55 +23,55 @@ const commit = (height: number, more: Partial<CommitBatch> = {}): CommitBatch =>
 })
 const CACHE = { states: 0, hits: 0, misses: 0 }
 
-function setUp(store: NodeStore, keepsAll = false) {
-  const said: string[] = []
+function setUp(store: NodeStore, isArchive = false) {
+  const messages: string[] = []
   const timers: (() => void)[] = []
   const clock: Clock = { now: () => 0, after: (_, callback) => (timers.push(callback), () => undefined) }
-  const keeper = new StoreKeeper(store, clock, keepsAll, { say: (_, text) => said.push(text), log: () => undefined })
+  const writer = new StoreWriter(store, clock, isArchive, { notify: (_, text) => messages.push(text), log: () => undefined })
   const retry = async (): Promise<void> => {
     for (const timer of timers.splice(0)) timer()
-    await vi.waitFor(() => expect(keeper.sound).toBe(true))
-    await keeper.end()
+    await vi.waitFor(() => expect(writer.isHealthy).toBe(true))
+    await writer.end()
   }
-  return { keeper, said, retry, timers }
+  return { keeper: writer, said: messages, retry, timers }
 }
 
 describe('StoreWriter', () => {
   it('does not report in-memory storage until the store confirms it', async () => {
-    const { keeper } = setUp(new MemoryStore())
-    expect(keeper.view(CACHE).kind).not.toBe('memory')
-    await keeper.measure()
-    expect(keeper.view(CACHE).kind).toBe('memory')
+    const { keeper: writer } = setUp(new MemoryStore())
+    expect(writer.view(CACHE).kind).not.toBe('memory')
+    await writer.measure()
+    expect(writer.view(CACHE).kind).toBe('memory')
   })
 
   it('prunes a full disk up to the newest snapshot, warns the user and loses no new block', async () => {
-    const store = new MemoryStore(new MemoryMedium(1000))
+    const store = new MemoryStore(new MemoryDatabase(1000))
     await store.init(new Uint8Array(1))
-    const { keeper, said } = setUp(store)
+    const { keeper: writer, said: messages } = setUp(store)
     for (let height = 1; height <= 20; height++) {
-      keeper.commit(commit(height, height % 4 === 0 ? { snapshot: { snapshot: snapshotAt(height), chunks: [] } } : {}))
-      await keeper.end()
+      writer.commit(commit(height, height % 4 === 0 ? { snapshot: { snapshot: snapshotAt(height), chunks: [] } } : {}))
+      await writer.end()
     }
     const stored = await store.load()
     expect(stored?.final.height).toBe(20)
     expect(stored?.snapshot?.height).toBe(20)
     expect((await store.usage()).lowestBlock).toBeGreaterThan(4)
-    expect(keeper.sound).toBe(true)
-    expect(said[0]).toMatch(/full: \d+ blocks older than the newest snapshot were deleted/)
+    expect(writer.isHealthy).toBe(true)
+    expect(messages[0]).toMatch(/full: \d+ blocks older than the newest snapshot were deleted/)
   })
 
   it('retries one write at a time, however many blocks arrive while the store is failing', async () => {
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
     const asked = vi.fn(async (): Promise<never> => Promise.reject(new StoreError('unavailable', 'No.')))
-    let refuses = true
-    const disk = new Proxy<NodeStore>(store, {
-      get: (target, name) => (refuses && name === 'commit' ? asked : (Reflect.get(target, name) as () => unknown).bind(target))
+    let isFailing = true
+    const failingStore = new Proxy<NodeStore>(store, {
+      get: (target, name) => (isFailing && name === 'commit' ? asked : (Reflect.get(target, name) as () => unknown).bind(target))
     })
-    const { keeper, timers } = setUp(disk)
+    const { keeper: writer, timers } = setUp(failingStore)
     for (let height = 1; height <= 5; height++) {
-      keeper.commit(commit(height))
-      await vi.waitFor(() => expect(keeper.sound).toBe(false))
+      writer.commit(commit(height))
+      await vi.waitFor(() => expect(writer.isHealthy).toBe(false))
     }
     expect([asked.mock.calls.length, timers.length]).toEqual([1, 1])
     for (let turn = 2; turn <= 4; turn++) {
@@ -79,20 +79,20 @@ describe('StoreWriter', () => {
       await vi.waitFor(() => expect(timers).toHaveLength(1))
       expect(asked).toHaveBeenCalledTimes(turn)
     }
-    refuses = false
-    await keeper.end()
+    isFailing = false
+    await writer.end()
     expect((await store.load())?.final.height, 'stopping makes a last write attempt').toBe(5)
   })
 
   /** Sets up a store whose next calls to the named method fail with these error codes, in order. */
-  async function refusing(name: 'castVote' | 'commit', ...codes: StoreError['code'][]) {
+  async function setUpFailing(name: 'castVote' | 'commit', ...codes: StoreError['code'][]) {
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
-    const refuse = async (): Promise<never> => Promise.reject(new StoreError(codes.shift()!, 'No.'))
-    const disk = new Proxy<NodeStore>(store, {
-      get: (target, asked) => (asked === name && codes.length > 0 ? refuse : (Reflect.get(target, asked) as () => unknown).bind(target))
+    const fail = async (): Promise<never> => Promise.reject(new StoreError(codes.shift()!, 'No.'))
+    const failingStore = new Proxy<NodeStore>(store, {
+      get: (target, asked) => (asked === name && codes.length > 0 ? fail : (Reflect.get(target, asked) as () => unknown).bind(target))
     })
-    return { store, ...setUp(disk) }
+    return { store, ...setUp(failingStore) }
   }
   const row = (kind: VoteRow['kind'], height: number): VoteRow => ({ kind, height, hash: block(height).hash, parent: '00' })
 
@@ -101,8 +101,8 @@ describe('StoreWriter', () => {
       [['closed'], { ok: true }],
       [['closed', 'closed'], null]
     ] as const) {
-      const { keeper, timers } = await refusing('castVote', ...codes)
-      const cast = keeper.castVote(row('notarise', 1), [])
+      const { keeper: writer, timers } = await setUpFailing('castVote', ...codes)
+      const cast = writer.castVote(row('notarise', 1), [])
       await vi.waitFor(() => expect(timers).toHaveLength(1))
       timers.splice(0)[0]!()
       expect(await cast).toEqual(outcome)
@@ -110,10 +110,10 @@ describe('StoreWriter', () => {
   })
 
   it('does not store a finalise vote before the batch queued ahead of it', async () => {
-    const { store, keeper, timers } = await refusing('commit', 'unavailable', 'unavailable')
-    keeper.commit(commit(1))
-    await vi.waitFor(() => expect(keeper.sound).toBe(false))
-    const cast = keeper.castVote(row('finalise', 2), [])
+    const { store, keeper: writer, timers } = await setUpFailing('commit', 'unavailable', 'unavailable')
+    writer.commit(commit(1))
+    await vi.waitFor(() => expect(writer.isHealthy).toBe(false))
+    const cast = writer.castVote(row('finalise', 2), [])
     await vi.waitFor(() => expect(timers, 'the immediate retry also failed').toHaveLength(2))
     expect((await store.load())?.votes).toEqual([])
     for (const timer of timers.splice(0)) timer()
@@ -124,9 +124,9 @@ describe('StoreWriter', () => {
   const proof = { kind: 'notarise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
 
   it('R6: stores a finalise vote and its certificate in one transaction, including on a retry', async () => {
-    const { store, keeper, timers } = await refusing('castVote', 'unavailable')
-    keeper.commit({ ...EMPTY_BATCH, certificates: [proof] })
-    const cast = keeper.castVote(row('finalise', 2), [])
+    const { store, keeper: writer, timers } = await setUpFailing('castVote', 'unavailable')
+    writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
+    const cast = writer.castVote(row('finalise', 2), [])
     await vi.waitFor(() => expect(timers).toHaveLength(1))
     expect(await store.certificate('notarise', 2)).toBeNull()
     timers[0]()
@@ -135,56 +135,56 @@ describe('StoreWriter', () => {
   })
 
   it('stores a certificate on its own if no finalise vote follows', async () => {
-    const { store, keeper } = await refusing('commit')
-    keeper.commit({ ...EMPTY_BATCH, certificates: [proof] })
+    const { store, keeper: writer } = await setUpFailing('commit')
+    writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
     await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))
   })
 
   it.each([
     [true, 12],
     [false, 2]
-  ])('when UI visibility is %s, polls storage usage %i times a minute', async (isSeen, times) => {
+  ])('when UI visibility is %s, polls storage usage %i times a minute', async (isVisible, times) => {
     const store = new MemoryStore()
     const usage = vi.spyOn(store, 'usage')
     let now = 0
-    const keeper = new StoreKeeper(store, { now: () => now }, false, {})
-    for (; now < 60_000; now += 500) await keeper.measure(isSeen)
+    const writer = new StoreWriter(store, { now: () => now }, false, {})
+    for (; now < 60_000; now += 500) await writer.measure(isVisible)
     expect(usage).toHaveBeenCalledTimes(times)
   })
 
   it('abstains while the disk is full, reports the cause and remedy, retries, and reports recovery', async () => {
-    const refusing = { on: true }
+    const failure = { on: true }
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
-    const refuse = async (): Promise<never> => {
+    const fail = async (): Promise<never> => {
       throw new StoreError('full', 'No room.')
     }
-    const disk = new Proxy<NodeStore>(store, {
-      get: (target, name) => (refusing.on && (name === 'commit' || name === 'castVote') ? refuse : (Reflect.get(target, name) as () => unknown).bind(target))
+    const failingStore = new Proxy<NodeStore>(store, {
+      get: (target, name) => (failure.on && (name === 'commit' || name === 'castVote') ? fail : (Reflect.get(target, name) as () => unknown).bind(target))
     })
-    const { keeper, said, retry, timers } = setUp(disk)
-    keeper.commit(commit(1))
-    keeper.commit(commit(2))
-    const vote = keeper.castVote({ kind: 'notarise', height: 3, hash: 'aa', parent: 'bb' }, [])
+    const { keeper: writer, said: messages, retry, timers } = setUp(failingStore)
+    writer.commit(commit(1))
+    writer.commit(commit(2))
+    const vote = writer.castVote({ kind: 'notarise', height: 3, hash: 'aa', parent: 'bb' }, [])
     await vi.waitFor(() => expect(timers).toHaveLength(2))
-    expect(keeper.sound).toBe(false)
+    expect(writer.isHealthy).toBe(false)
     await vi.waitFor(() =>
-      expect(keeper.view(CACHE).troubles).toMatchObject([
+      expect(writer.view(CACHE).troubles).toMatchObject([
         { what: 'Storage writes are failing', effect: expect.stringContaining('No room.'), remedy: expect.stringContaining('prune') }
       ])
     )
-    refusing.on = false
+    failure.on = false
     await retry()
     // The retry stores the same vote record, and the node continues.
     expect(await vote).toEqual({ ok: true })
     expect((await store.load())?.final.height).toBe(2)
-    expect(keeper.sound).toBe(true)
-    expect(keeper.view(CACHE).troubles).toEqual([])
-    expect(said).toEqual([expect.stringContaining('abstains'), expect.stringContaining('accepting writes again')])
+    expect(writer.isHealthy).toBe(true)
+    expect(writer.view(CACHE).troubles).toEqual([])
+    expect(messages).toEqual([expect.stringContaining('abstains'), expect.stringContaining('accepting writes again')])
   })
 
   it('prunes below the snapshot to stay within its budget, unless the node is an archive', async () => {
-    for (const keepsAll of [false, true]) {
+    for (const isArchive of [false, true]) {
       const inner = new MemoryStore()
       await inner.init(new Uint8Array(1))
       const store = new Proxy<NodeStore>(inner, {
@@ -193,14 +193,14 @@ describe('StoreWriter', () => {
             ? async () => ({ ...(await target.usage()), kind: 'indexeddb', usedBytes: 600, quotaBytes: 1000 })
             : (Reflect.get(target, name) as () => unknown).bind(target)
       })
-      const { keeper } = setUp(store, keepsAll)
+      const { keeper: writer } = setUp(store, isArchive)
       for (let height = 1; height <= 8; height++) {
-        await keeper.measure()
-        keeper.commit(commit(height, height === 5 ? { snapshot: { snapshot: snapshotAt(5), chunks: [] } } : {}))
-        await keeper.end()
+        await writer.measure()
+        writer.commit(commit(height, height === 5 ? { snapshot: { snapshot: snapshotAt(5), chunks: [] } } : {}))
+        await writer.end()
       }
-      expect((await inner.usage()).lowestBlock).toBe(keepsAll ? 1 : 5)
-      expect(keeper.view(CACHE).budgetBytes).toBe(keepsAll ? null : 500)
+      expect((await inner.usage()).lowestBlock).toBe(isArchive ? 1 : 5)
+      expect(writer.view(CACHE).budgetBytes).toBe(isArchive ? null : 500)
     }
   })
 
@@ -210,16 +210,16 @@ describe('StoreWriter', () => {
     const chunk = { root: 'cc', bytes: new Uint8Array(90) }
     const proof = { kind: 'finalise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
     await store.commit(commit(2, { certificates: [proof], snapshot: { snapshot: { ...snapshotAt(2), chunkRoots: ['cc'] }, chunks: [chunk] } }))
-    const { keeper, said } = setUp(
+    const { keeper: writer, said: messages } = setUp(
       new Proxy<NodeStore>(store, {
         get: (target, name) =>
           name === 'findings' ? () => [{ code: 'older-than-mark', closedUpTo: 9 }] : (Reflect.get(target, name) as () => unknown).bind(target)
       })
     )
-    await keeper.measure()
-    expect(keeper.view(CACHE).snapshots).toEqual([{ height: 2, hash: block(2).hash, stateRoot: 'aa', at: 1, bytes: 100, chunks: 1, certified: true }])
-    expect(said).toEqual([expect.stringContaining('abstains up to height 9')])
-    await keeper.measure()
-    expect(said).toHaveLength(1)
+    await writer.measure()
+    expect(writer.view(CACHE).snapshots).toEqual([{ height: 2, hash: block(2).hash, stateRoot: 'aa', at: 1, bytes: 100, chunks: 1, certified: true }])
+    expect(messages).toEqual([expect.stringContaining('abstains up to height 9')])
+    await writer.measure()
+    expect(messages).toHaveLength(1)
   })
 })

@@ -4,12 +4,12 @@
  * It writes batches in order, retries failed writes, prunes when the store is full or over budget,
  * and reports errors with their cause and remedy. It makes no consensus decisions.
  */
-import type { Missing, StorageView } from '../../bridge/views'
+import type { Limitation, StorageView } from '../../bridge/views'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoredSnapshot, StoreUsage } from '../ports'
-import { findingText, troubleText } from './troubles'
+import { findingText, writeErrorText } from './troubles'
 
 /** The delay before a failed write is retried. */
 const RETRY_MS = 2000
@@ -18,14 +18,14 @@ const RETRY_MS = 2000
  */
 const MAX_WAITING_VOTES = 64
 /** The number of state chunks that are read back and verified in one batch. */
-const CHUNKS_AT_ONCE = 32
+const CHUNK_BATCH_SIZE = 32
 /** How often the store's usage is polled. */
-const USAGE_EVERY_MS = 5000
+const USAGE_POLL_MS = 5000
 /**
  * The polling interval while the UI is hidden. Only a new snapshot allows more pruning, and every
  * new snapshot triggers an immediate poll.
  */
-const UNSEEN_USAGE_MS = 30_000
+const HIDDEN_USAGE_POLL_MS = 30_000
 /**
  * The disk space that a node may use without asking the user. It holds several weeks of a busy
  * room.
@@ -42,25 +42,25 @@ const BUDGET_SHARE = 0.5
  */
 const ALL_BELOW_SNAPSHOT = Number.MAX_SAFE_INTEGER
 
-export interface StoreTeller {
-  say(kind: 'warning' | 'error' | 'sync', text: string): void
+export interface StoreReporter {
+  notify(kind: 'warning' | 'error' | 'sync', text: string): void
   log(text: string): void
 }
 
-const isBareProof = (batch: CommitBatch): boolean =>
-  Object.entries(EMPTY_BATCH).every(([field, nothing]) => field === 'certificates' || batch[field as keyof CommitBatch] === nothing)
+const isCertificatesOnly = (batch: CommitBatch): boolean =>
+  Object.entries(EMPTY_BATCH).every(([field, emptyValue]) => field === 'certificates' || batch[field as keyof CommitBatch] === emptyValue)
 
-export class StoreKeeper {
-  #unwritten: CommitBatch[] = []
+export class StoreWriter {
+  #queue: CommitBatch[] = []
   #writing: Promise<void> = Promise.resolve()
   #isWriting = false
   /** True while a failed write waits for its retry. New batches queue behind it. */
   #isRetryDue = false
   /** Whether the last attempt to write a batch failed. */
-  #isRefused = false
-  #trouble: StoreError | null = null
+  #lastWriteFailed = false
+  #error: StoreError | null = null
   #stopped = false
-  #waiting = 0
+  #waitingVotes = 0
   #usageAt = 0
   /**
    * Only disk-backed stores are slow to report their usage, so 'disk' is assumed until the first
@@ -70,7 +70,7 @@ export class StoreKeeper {
   #snapshots: StorageView['snapshots'] = []
   #prunedTo = 0
   /** The store's findings that have already been reported. */
-  readonly #findings: Missing[] = []
+  readonly #findings: Limitation[] = []
 
   /**
    * @param clock a clock whose timers are cancelled when the node stops
@@ -79,13 +79,13 @@ export class StoreKeeper {
   constructor(
     private readonly store: NodeStore,
     private readonly clock: Clock,
-    private readonly keepsAll: boolean,
-    private readonly teller: StoreTeller
+    private readonly isArchive: boolean,
+    private readonly reporter: StoreReporter
   ) {}
 
   /** Whether the last write succeeded. While it is false, vote records cannot be stored. */
-  get sound(): boolean {
-    return this.#trouble === null
+  get isHealthy(): boolean {
+    return this.#error === null
   }
 
   /**
@@ -94,12 +94,12 @@ export class StoreKeeper {
    * depends on them can store them in the same transaction.
    */
   commit(batch: CommitBatch): void {
-    this.#unwritten.push(batch)
-    if (isBareProof(batch)) void Promise.resolve().then(() => this.#begin())
-    else this.#begin()
+    this.#queue.push(batch)
+    if (isCertificatesOnly(batch)) void Promise.resolve().then(() => this.#startWriting())
+    else this.#startWriting()
   }
 
-  #begin(): void {
+  #startWriting(): void {
     if (!this.#isWriting && !this.#isRetryDue) this.#writing = this.#write()
   }
 
@@ -110,37 +110,37 @@ export class StoreKeeper {
    * @returns null if the record could not be stored, in which case the node must abstain
    */
   async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome | null> {
-    const takesProof = row.kind === 'finalise' && !this.#isWriting && !this.#isRefused && this.#unwritten.length === 1 && isBareProof(this.#unwritten[0]!)
-    const proofs = takesProof ? this.#unwritten.pop()!.certificates : []
+    const includesCertificates = row.kind === 'finalise' && !this.#isWriting && !this.#lastWriteFailed && this.#queue.length === 1 && isCertificatesOnly(this.#queue[0]!)
+    const proofs = includesCertificates ? this.#queue.pop()!.certificates : []
     let wasClosed = false
     for (;;) {
       // A finalise vote depends on the certificate queued before it, so the queue must be written
       // first.
-      if (row.kind === 'finalise' && !(await this.#flushed())) {
-        if (this.#waiting >= MAX_WAITING_VOTES || !(await this.#pause())) return null
+      if (row.kind === 'finalise' && !(await this.#flush())) {
+        if (this.#waitingVotes >= MAX_WAITING_VOTES || !(await this.#waitBeforeRetry())) return null
         continue
       }
       try {
-        const outcome = await this.#withRoom(() => this.store.castVote(row, blocks, proofs))
-        this.#recovered()
+        const outcome = await this.#withPruneRetry(() => this.store.castVote(row, blocks, proofs))
+        this.#onSuccess()
         return outcome
       } catch (error) {
-        const { code } = this.#failed(error)
+        const { code } = this.#onFailure(error)
         // A connection that the browser dropped is reopened on the next attempt. If it is closed
         // twice in a row, it was closed deliberately.
-        const isOver = code === 'damaged' || (code === 'closed' && wasClosed)
+        const isPermanent = code === 'damaged' || (code === 'closed' && wasClosed)
         wasClosed = code === 'closed'
-        if (this.#waiting >= MAX_WAITING_VOTES || isOver || !(await this.#pause())) return null
+        if (this.#waitingVotes >= MAX_WAITING_VOTES || isPermanent || !(await this.#waitBeforeRetry())) return null
       }
     }
   }
 
   /** @returns false if the node has stopped */
-  async #pause(): Promise<boolean> {
+  async #waitBeforeRetry(): Promise<boolean> {
     if (this.#stopped) return false
-    this.#waiting++
+    this.#waitingVotes++
     await new Promise<void>(resolve => void this.clock.after(RETRY_MS, resolve))
-    this.#waiting--
+    this.#waitingVotes--
     return true
   }
 
@@ -150,11 +150,11 @@ export class StoreKeeper {
    */
   async keepChunks(chunks: readonly StoredChunk[]): Promise<boolean> {
     try {
-      await this.#withRoom(() => this.store.keepChunks([...chunks]))
-      this.#recovered()
+      await this.#withPruneRetry(() => this.store.keepChunks([...chunks]))
+      this.#onSuccess()
       return true
     } catch (error) {
-      this.#failed(error)
+      this.#onFailure(error)
       return false
     }
   }
@@ -164,10 +164,10 @@ export class StoreKeeper {
    * batches, so that verifying them does not block the node.
    */
   async *findChunks(roots: readonly string[]): AsyncGenerator<StoredChunk[]> {
-    const here = new Set(await this.store.chunkRoots().catch(() => []))
-    const wanted = roots.filter(root => here.has(root))
-    for (let at = 0; at < wanted.length; at += CHUNKS_AT_ONCE) {
-      const portion = wanted.slice(at, at + CHUNKS_AT_ONCE).map(async root => ({ root, bytes: await this.store.chunk(root).catch(() => null) }))
+    const storedRoots = new Set(await this.store.chunkRoots().catch(() => []))
+    const wanted = roots.filter(root => storedRoots.has(root))
+    for (let at = 0; at < wanted.length; at += CHUNK_BATCH_SIZE) {
+      const portion = wanted.slice(at, at + CHUNK_BATCH_SIZE).map(async root => ({ root, bytes: await this.store.chunk(root).catch(() => null) }))
       yield (await Promise.all(portion)).flatMap(({ root, bytes }) => (bytes === null ? [] : [{ root, bytes }]))
     }
   }
@@ -187,7 +187,7 @@ export class StoreKeeper {
   /** Makes a last attempt to write the queued batches and disables retries. */
   async end(): Promise<void> {
     this.#stopped = true
-    await this.#flushed()
+    await this.#flush()
   }
 
   /**
@@ -195,18 +195,18 @@ export class StoreKeeper {
    */
   async #write(): Promise<void> {
     this.#isWriting = true
-    this.#isRefused = false
-    for (let batch = this.#unwritten[0]; batch !== undefined; batch = this.#unwritten[0]) {
+    this.#lastWriteFailed = false
+    for (let batch = this.#queue[0]; batch !== undefined; batch = this.#queue[0]) {
       const { pruneBelow } = batch
       const ready = this.#overBudget() ? { ...batch, pruneBelow: Math.max(pruneBelow, ALL_BELOW_SNAPSHOT) } : batch
       try {
-        await this.#withRoom(() => this.store.commit(ready))
-        this.#unwritten.shift()
+        await this.#withPruneRetry(() => this.store.commit(ready))
+        this.#queue.shift()
         if (ready.snapshot !== null) this.#usageAt = 0
-        this.#recovered()
+        this.#onSuccess()
       } catch (error) {
-        this.#failed(error)
-        this.#isRefused = true
+        this.#onFailure(error)
+        this.#lastWriteFailed = true
         if (!this.#stopped && !this.#isRetryDue) this.#retryLater()
         break
       }
@@ -226,24 +226,24 @@ export class StoreKeeper {
    * Writes the queue now, without waiting for the retry timer.
    * @returns whether all queued batches are stored
    */
-  async #flushed(): Promise<boolean> {
-    if (this.#unwritten.length > 0 && !this.#isWriting) this.#writing = this.#write()
-    await this.#written()
-    return !this.#isRefused
+  async #flush(): Promise<boolean> {
+    if (this.#queue.length > 0 && !this.#isWriting) this.#writing = this.#write()
+    await this.#waitUntilIdle()
+    return !this.#lastWriteFailed
   }
 
-  async #written(): Promise<void> {
+  async #waitUntilIdle(): Promise<void> {
     while (this.#isWriting) await this.#writing
   }
 
   /** Runs a write. If the disk is full, prunes the store and tries once more. */
-  async #withRoom<T>(work: () => Promise<T>): Promise<T> {
+  async #withPruneRetry<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work()
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'full') throw error
-      const went = await this.prune()
-      if (went > 0) this.teller.say('warning', `The disk is full: ${went} blocks older than the newest snapshot were deleted.`)
+      const prunedCount = await this.prune()
+      if (prunedCount > 0) this.reporter.notify('warning', `The disk is full: ${prunedCount} blocks older than the newest snapshot were deleted.`)
       return await work()
     }
   }
@@ -255,44 +255,44 @@ export class StoreKeeper {
 
   #budget(): number | null {
     const { kind, quotaBytes } = this.#usage
-    if (this.keepsAll) return null
+    if (this.isArchive) return null
     // An in-memory store shares its quota with no other node, so it may use all of it.
     return kind === 'memory' ? quotaBytes : Math.min(BUDGET_BYTES, (quotaBytes ?? Infinity) * BUDGET_SHARE)
   }
 
-  #failed(error: unknown): StoreError {
-    const trouble = error instanceof StoreError ? error : new StoreError('unavailable', String(error))
-    if (this.#trouble?.code !== trouble.code) this.teller.say('error', `Storage: ${trouble.message} This node abstains from voting until a write succeeds.`)
-    this.#trouble = trouble
-    this.teller.log(`${trouble.code}: ${trouble.message}`)
-    return trouble
+  #onFailure(error: unknown): StoreError {
+    const storeError = error instanceof StoreError ? error : new StoreError('unavailable', String(error))
+    if (this.#error?.code !== storeError.code) this.reporter.notify('error', `Storage: ${storeError.message} This node abstains from voting until a write succeeds.`)
+    this.#error = storeError
+    this.reporter.log(`${storeError.code}: ${storeError.message}`)
+    return storeError
   }
 
-  #recovered(): void {
-    if (this.#trouble !== null) this.teller.say('sync', 'Storage is accepting writes again, so this node has resumed voting.')
-    this.#trouble = null
+  #onSuccess(): void {
+    if (this.#error !== null) this.reporter.notify('sync', 'Storage is accepting writes again, so this node has resumed voting.')
+    this.#error = null
   }
 
   /** Polls the store's usage if a poll is due, and reports new findings. Call it periodically. */
-  async measure(isSeen = true): Promise<void> {
+  async measure(isVisible = true): Promise<void> {
     const now = this.clock.now()
-    if (this.#usageAt > 0 && now < this.#usageAt + (isSeen ? 0 : UNSEEN_USAGE_MS - USAGE_EVERY_MS)) return this.#tellFindings()
-    this.#usageAt = now + USAGE_EVERY_MS
+    if (this.#usageAt > 0 && now < this.#usageAt + (isVisible ? 0 : HIDDEN_USAGE_POLL_MS - USAGE_POLL_MS)) return this.#reportFindings()
+    this.#usageAt = now + USAGE_POLL_MS
     try {
       this.#usage = await this.store.usage()
-      this.#snapshots = await this.#listed(await this.store.snapshots())
+      this.#snapshots = await this.#describeSnapshots(await this.store.snapshots())
     } catch {
       // The next write reports any storage error.
     }
-    this.#tellFindings()
+    this.#reportFindings()
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
       this.#prunedTo = this.#usage.lowestBlock
-      this.teller.log(`over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`)
+      this.reporter.log(`over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`)
     }
   }
 
   /** Describes the stored snapshots for the UI. The size of each snapshot is computed only once. */
-  async #listed(stored: readonly StoredSnapshot[]): Promise<StorageView['snapshots']> {
+  async #describeSnapshots(stored: readonly StoredSnapshot[]): Promise<StorageView['snapshots']> {
     return Promise.all(
       stored.map(async ({ height, hash, stateRoot, at, manifest, chunkRoots }) => {
         const known = this.#snapshots.find(listed => listed.hash === hash)
@@ -305,19 +305,19 @@ export class StoreKeeper {
     )
   }
 
-  #tellFindings(): void {
+  #reportFindings(): void {
     for (const finding of this.store.findings().slice(this.#findings.length)) {
       const text = findingText(finding)
       this.#findings.push(text)
       // A missing feature that needs no action from the user is listed on the Node screen without a
       // warning.
-      if (finding.code === 'no-mark') this.teller.log(text.effect)
-      else this.teller.say('warning', `${text.effect} ${text.remedy}`)
+      if (finding.code === 'no-mark') this.reporter.log(text.effect)
+      else this.reporter.notify('warning', `${text.effect} ${text.remedy}`)
     }
   }
 
   view(cache: StorageView['cache']): StorageView {
-    const troubles = [...(this.#trouble === null ? [] : [troubleText(this.#trouble)]), ...this.#findings]
+    const troubles = [...(this.#error === null ? [] : [writeErrorText(this.#error)]), ...this.#findings]
     return { ...this.#usage, budgetBytes: this.#budget(), snapshots: this.#snapshots, cache, troubles }
   }
 }

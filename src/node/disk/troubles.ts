@@ -1,9 +1,9 @@
 /** User-facing descriptions of storage problems, each with its effect and remedy. */
-import type { Missing } from '../../bridge/views'
+import type { Limitation } from '../../bridge/views'
 import type { StoreError, StoreFinding } from '../ports'
 
 /** Describes a problem that the store has detected since it was opened. */
-export function findingText(finding: StoreFinding): Missing {
+export function findingText(finding: StoreFinding): Limitation {
   switch (finding.code) {
     case 'older-than-mark':
       return {
@@ -45,7 +45,7 @@ const REMEDIES: Record<StoreError['code'], string> = {
 }
 
 /** Describes the error from the last failed write. */
-export const troubleText = ({ code, message }: StoreError): Missing => ({
+export const writeErrorText = ({ code, message }: StoreError): Limitation => ({
   what: 'Storage writes are failing',
   effect: `${message} This node abstains from voting until a write succeeds.`,
   remedy: REMEDIES[code]

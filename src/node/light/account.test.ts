@@ -5,31 +5,31 @@ import { createSyncVerifier } from '../../core/crypto/verifier'
 import type { Block } from '../../core/schema'
 import { signerAt } from '../../core/testing/network'
 import { decodeMessage, encodeMessage } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { LightEvent } from './messages'
-import { LightSeat } from '../testing/lightSeat'
+import { TestLightNode } from '../testing/lightSeat'
 import type { Tamper } from '../testing/lightSeat'
 import { NodeTable } from '../testing/cluster'
 import { transferOf } from '../wishes/payloads'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50
 const to = signerAt(2).publicKey
 
 /**
  * Returns a light node that has finished registering and leaving, with no outcomes left to report.
  */
-function member(tamper?: Tamper): { cluster: NodeTable; light: LightSeat } {
+function registeredLightNode(tamper?: Tamper): { cluster: NodeTable; light: TestLightNode } {
   const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
   cluster.run(4000)
-  const light = new LightSeat(cluster, LIGHT, [0, 1, 2], {}, tamper)
+  const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, tamper)
   light.run(14_000)
   expect(light.core.own?.record?.nonce).toBe(2)
   return { cluster, light }
 }
 
 /** Submits a transfer and returns its id. */
-function send(light: LightSeat, amount: bigint): string {
+function send(light: TestLightNode, amount: bigint): string {
   light.done.length = 0
   light.give({ type: 'submit', id: 1, intent: transferOf(to, amount) })
   const { result } = light.done[0]!
@@ -37,14 +37,14 @@ function send(light: LightSeat, amount: bigint): string {
   return result.value.id
 }
 
-const told = (light: LightSeat, id: string): LightEvent['kind'][] => light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
+const outcomesOf = (light: TestLightNode, id: string): LightEvent['kind'][] => light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
 
 describe('a light node\'s transaction whose nonce has been used', () => {
   it('is reported as included if it is in a block, and as replaced if a competing transaction is', () => {
-    const { cluster, light } = member()
+    const { cluster, light } = registeredLightNode()
     // Models the same key in a second tab, or in this tab before a reload. Neither node knows about
     // the other's transaction.
-    const other = new LightSeat(cluster, LIGHT, [1, 2, 3], { steps: light.kept })
+    const other = new TestLightNode(cluster, LIGHT, [1, 2, 3], { steps: light.storedSteps })
     other.run(3000)
     const [first, second] = [send(light, 5n), send(other, 7n)]
     expect(first).not.toBe(second)
@@ -53,18 +53,18 @@ describe('a light node\'s transaction whose nonce has been used', () => {
       other.run(500)
     }
     expect(light.core.own!.record!.nonce).toBe(3)
-    expect([told(light, first), told(other, second)].sort()).toEqual([['included'], ['replaced']])
+    expect([outcomesOf(light, first), outcomesOf(other, second)].sort()).toEqual([['included'], ['replaced']])
     const balance = cluster.cores[0]!.tree.final.state!.agent(signerAt(LIGHT).publicKey)!.balance
-    expect(balance).toBe(100_000n - (told(light, first)[0] === 'included' ? 5n : 7n))
+    expect(balance).toBe(100_000n - (outcomesOf(light, first)[0] === 'included' ? 5n : 7n))
   })
 
   it('is reported as unclear when no peer serves the blocks', () => {
-    const nothing = encodeMessage('rangeReply', { blocks: [], certificate: [] })
-    const { light } = member((_peer, name, bytes) => (name === 'rangeRequest' ? nothing : bytes))
+    const emptyReply = encodeMessage('rangeReply', { blocks: [], certificate: [] })
+    const { light } = registeredLightNode((_peer, name, bytes) => (name === 'rangeRequest' ? emptyReply : bytes))
     const id = send(light, 5n)
     light.run(30_000)
     expect(light.core.own!.record!.nonce).toBe(3)
-    expect(told(light, id)).toEqual(['unclear'])
+    expect(outcomesOf(light, id)).toEqual(['unclear'])
     expect(light.penalised).toEqual([])
   })
 
@@ -72,7 +72,7 @@ describe('a light node\'s transaction whose nonce has been used', () => {
     ['strips the transactions from the blocks', blocks => blocks.map(block => ({ ...block, transactions: [] }))],
     ['omits the newest block', blocks => blocks.slice(0, -1)]
   ])('is still reported as included when one peer %s', (_name, change) => {
-    const { cluster, light } = member((peer, name, bytes) => {
+    const { cluster, light } = registeredLightNode((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
       return encodeMessage('rangeReply', { ...message.value.value, blocks: change(message.value.value.blocks) })
@@ -80,7 +80,7 @@ describe('a light node\'s transaction whose nonce has been used', () => {
     for (let i = 0; i < 4; i++) {
       const id = send(light, 1n)
       light.run(12_000)
-      expect(told(light, id)).toEqual(['included'])
+      expect(outcomesOf(light, id)).toEqual(['included'])
     }
     expect(cluster.cores[0]!.agent(signerAt(LIGHT).publicKey)!.nonce).toBe(6)
   })
@@ -88,7 +88,7 @@ describe('a light node\'s transaction whose nonce has been used', () => {
 
 describe('a light node\'s transfer that exceeds the balance', () => {
   it('is rejected locally, counting pending transfers, so that it cannot block later nonces', () => {
-    const { light } = member()
+    const { light } = registeredLightNode()
     send(light, 60_000n)
     light.give({ type: 'submit', id: 2, intent: transferOf(to, 60_000n) })
     expect(light.done.at(-1)).toMatchObject({ id: 2, result: { ok: false, code: 'insufficient-balance' } })
@@ -101,7 +101,7 @@ describe('a light node\'s transfer that exceeds the balance', () => {
 describe('a lookup without any peers', () => {
   it('fails with no-peer after a timeout', () => {
     const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1 } })
-    const light = new LightSeat(cluster, LIGHT, [])
+    const light = new TestLightNode(cluster, LIGHT, [])
     light.give({ type: 'lookUp', id: 1, subject: 'head' })
     expect(light.done).toEqual([])
     light.run(20_000)

@@ -26,30 +26,30 @@ import {
 } from '../../core/state/transactions'
 import type { Intent } from '../messages'
 import type { PeerId } from '../ports'
-import { leadTo } from './linked'
-import type { LightDesk } from './lightDesk'
+import { blocksLeadTo } from './linked'
+import type { LightContext } from './lightDesk'
 
 /** Maximum number of pending transactions. A mempool accepts no more than this from one sender. */
-const MAX_OWN = 64
+const MAX_PENDING_TRANSACTIONS = 64
 /** Pending transactions are resubmitted to a peer after this many block intervals. */
 const RESUBMIT_INTERVALS = 2
 /**
  * Maximum number of peers to ask which transaction used a nonce. One peer is asked per block
  * interval.
  */
-const MAX_ASKED = 5
+const MAX_OUTCOME_REQUESTS = 5
 
-const NOT_LIGHT = fail('light', 'a light node cannot propose blocks or vote')
+const NEEDS_FULL_NODE = fail('light', 'a light node cannot propose blocks or vote')
 /** The transaction kinds that are useful to a node that neither proposes nor votes. */
-const SENT: ReadonlySet<number> = new Set([TX_TRANSFER, TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL, TX_CUSTOM])
+const SENDABLE_KINDS: ReadonlySet<number> = new Set([TX_TRANSFER, TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL, TX_CUSTOM])
 /**
  * The first pending transaction counts as rejected after this many blocks. The chain includes a
  * transaction within a few blocks or never, and a rejected one would block all later nonces.
  */
-const REFUSED_AFTER_BLOCKS = 16
+const REJECTED_AFTER_BLOCKS = 16
 
 /** Identifies a final block that a verified proof refers to. */
-interface Place {
+interface BlockRef {
   height: number
   hash: Uint8Array
 }
@@ -72,14 +72,14 @@ export class Account {
    * Transactions whose nonces were used after height `after`, either by the transaction itself or
    * by a competing one. `asked` counts the requests made to find out which.
    */
-  #used: { transactions: Transaction[]; after: number; until: Place; asked: number } | null = null
+  #used: { transactions: Transaction[]; after: number; until: BlockRef; asked: number } | null = null
   #resubmitAt = 0
   /** The height at which the first pending transaction reached the front of the queue. */
   #nextSince = 0
 
   /** @param name the name to register under, or null to disable automatic registration */
   constructor(
-    readonly desk: LightDesk,
+    readonly context: LightContext,
     readonly name: string | null
   ) {}
 
@@ -87,13 +87,13 @@ export class Account {
    * Updates the account from a proved record.
    * @param at the block whose resulting state contains the record
    */
-  note(record: AgentRecord | null, at: Place): void {
+  note(record: AgentRecord | null, at: BlockRef): void {
     const after = this.known?.height ?? 0
     if (at.height < after) return
     this.known = { record, height: at.height }
     const nonce = record?.nonce ?? 0
     const used = this.waiting.filter(transaction => transaction.nonce < nonce)
-    if (used.length === 0) return this.#letGo(at.height)
+    if (used.length === 0) return this.#dropIfRejected(at.height)
     this.waiting = this.waiting.filter(transaction => transaction.nonce >= nonce)
     this.#nextSince = at.height
     this.#used = { transactions: [...(this.#used?.transactions ?? []), ...used], after: this.#used?.after ?? after, until: at, asked: 0 }
@@ -103,20 +103,20 @@ export class Account {
    * Drops the first pending transaction if the chain has ignored it for too long, for example
    * because the offer it accepts is gone. Later transactions are signed again with lower nonces.
    */
-  #letGo(height: number): void {
-    const [refused, ...behind] = this.waiting
-    if (refused === undefined || height - this.#nextSince <= REFUSED_AFTER_BLOCKS) return
-    const { network, signer } = this.desk
+  #dropIfRejected(height: number): void {
+    const [rejected, ...behind] = this.waiting
+    if (rejected === undefined || height - this.#nextSince <= REJECTED_AFTER_BLOCKS) return
+    const { network, signer } = this.context
     this.#nextSince = height
     this.waiting = behind.map(({ signature: _, ...transaction }) =>
       signTransaction(network.networkId, { ...transaction, nonce: transaction.nonce - 1 }, signer)
     )
     this.#resubmitAt = 0
-    this.desk.event({ kind: 'refused', id: toHex(transactionId(refused)) })
+    this.context.event({ kind: 'refused', id: toHex(transactionId(rejected)) })
   }
 
   /** Records that several peers know no agent with this key. */
-  noteNobody(): void {
+  noteUnregistered(): void {
     this.known ??= { record: null, height: 0 }
   }
 
@@ -127,30 +127,30 @@ export class Account {
    * ambiguous: another tab with the same key, or this tab before a reload, may have signed a
    * different transaction.
    */
-  askOutcome(peer: PeerId): void {
+  requestOutcomes(peer: PeerId): void {
     const used = this.#used
-    if (used === null || this.desk.inFlight('rangeRequest')) return
-    if (used.asked++ >= MAX_ASKED) return this.#tell(used.transactions, [])
+    if (used === null || this.context.inFlight('rangeRequest')) return
+    if (used.asked++ >= MAX_OUTCOME_REQUESTS) return this.#emitOutcomes(used.transactions, [])
     const from = Math.max(used.after + 1, used.until.height - MAX_RANGE_BLOCKS + 1)
     const count = used.until.height - from + 1
-    this.desk.ask(peer, 'rangeRequest', { from, count: MAX_RANGE_BLOCKS }, answer => {
+    this.context.ask(peer, 'rangeRequest', { from, count: MAX_RANGE_BLOCKS }, answer => {
       const blocks = answer.ok ? answer.value.blocks.slice(0, count) : []
       // A short reply is not misbehaviour: the peer's store may lag behind or may have pruned the
       // blocks.
       if (blocks.length < count || this.#used !== used) return
-      if (leadTo(this.desk.network.networkId, used.until.hash, blocks)) this.#tell(used.transactions, blocks)
-      else this.desk.doubt(peer, 'other-block')
+      if (blocksLeadTo(this.context.network.networkId, used.until.hash, blocks)) this.#emitOutcomes(used.transactions, blocks)
+      else this.context.reportMismatch(peer, 'other-block')
     })
   }
 
-  #tell(used: readonly Transaction[], blocks: readonly Block[]): void {
+  #emitOutcomes(used: readonly Transaction[], blocks: readonly Block[]): void {
     this.#used = null
-    const { publicKey } = this.desk.signer
+    const { publicKey } = this.context.signer
     const final = blocks.flatMap(({ transactions }) => transactions.filter(({ sender }) => equalBytes(sender, publicKey)))
     for (const transaction of used) {
       const id = toHex(transactionId(transaction))
-      const there = final.find(({ nonce }) => nonce === transaction.nonce)
-      this.desk.event({ kind: there === undefined ? 'unclear' : toHex(transactionId(there)) === id ? 'included' : 'replaced', id })
+      const included = final.find(({ nonce }) => nonce === transaction.nonce)
+      this.context.event({ kind: included === undefined ? 'unclear' : toHex(transactionId(included)) === id ? 'included' : 'replaced', id })
     }
   }
 
@@ -161,7 +161,7 @@ export class Account {
     switch (intent.kind) {
       case 'compose': {
         const { transaction: kind, fee = 0n, payload } = intent
-        if (!SENT.has(kind)) return NOT_LIGHT
+        if (!SENDABLE_KINDS.has(kind)) return NEEDS_FULL_NODE
         if (record === null) return fail('unknown-sender')
         const cost = [...this.waiting, { kind, fee, payload }].reduce((sum, each) => sum + costOf(each), 0n)
         return record.balance < cost ? fail('insufficient-balance') : this.#send(kind, fee, payload, now)
@@ -176,18 +176,18 @@ export class Account {
           : fail('already-registered')
       }
       default:
-        return NOT_LIGHT
+        return NEEDS_FULL_NODE
     }
   }
 
   #send(kind: number, fee: bigint, payload: Uint8Array, now: number): Result<{ id: string }> {
-    const { network, signer } = this.desk
-    if (this.waiting.length >= MAX_OWN) return fail('mempool-sender-full')
+    const { network, signer } = this.context
+    if (this.waiting.length >= MAX_PENDING_TRANSACTIONS) return fail('mempool-sender-full')
     const nonce = Math.max(this.known?.record?.nonce ?? 0, ...this.waiting.map(other => other.nonce + 1))
     const transaction = signTransaction(network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer)
     if (this.waiting.length === 0) this.#nextSince = this.known?.height ?? 0
     this.waiting.push(transaction)
-    this.desk.publish('tx', 'transaction', transaction)
+    this.context.publish('tx', 'transaction', transaction)
     this.#resubmitAt = Math.min(this.#resubmitAt, now)
     return ok({ id: toHex(transactionId(transaction)) })
   }
@@ -196,10 +196,10 @@ export class Account {
    * Registers the agent so that it receives a balance, then immediately leaves so that no validator
    * set depends on a node that never votes.
    */
-  keepMembership(now: number): void {
+  maintainMembership(now: number): void {
     if (this.name === null || this.known === null || this.waiting.length > 0) return
     const { record } = this.known
-    if (record === null && mayRegister(this.desk.genesis, this.desk.signer.publicKey)) {
+    if (record === null && mayRegister(this.context.genesis, this.context.signer.publicKey)) {
       if (this.submit({ kind: 'register', name: this.name }, now).ok) this.#send(TX_LEAVE, 0n, new Uint8Array(0), now)
     } else if (record?.status === AGENT_ACTIVE) this.#send(TX_LEAVE, 0n, new Uint8Array(0), now)
   }
@@ -213,8 +213,8 @@ export class Account {
     if (this.waiting.length === 0) return Infinity
     if (now < this.#resubmitAt) return this.#resubmitAt
     this.#resubmitAt = now + RESUBMIT_INTERVALS * intervalMs
-    const peer = this.desk.nextFull()
-    if (peer !== null) this.desk.ask(peer, 'submitRequest', { transactions: this.waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) }, () => undefined)
+    const peer = this.context.nextFullPeer()
+    if (peer !== null) this.context.ask(peer, 'submitRequest', { transactions: this.waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) }, () => undefined)
     return this.#resubmitAt
   }
 }

@@ -19,7 +19,7 @@ const PEERS = Array.from({ length: 8 }, (_, i) => String(i))
  * Looks up block 0 on a light node whose peers all answer proof requests with the error `code`.
  * @returns the number of peers asked and the lookup's results
  */
-function lookUp(code: string) {
+function requestOldBlock(code: string) {
   const network = createNetwork(4)
   const { genesis, networkId, signers, tree } = network
   const block = addBlock(tree, makeBlock(network, tree.final))
@@ -58,11 +58,11 @@ function lookUp(code: string) {
 
 describe('a light node\'s lookup of an old block', () => {
   it('asks every peer when the block is pruned or unknown, because any of them may be an archive', () => {
-    expect(lookUp('too-old')).toEqual({ asked: PEERS.length, results: ['too-old'] })
-    expect(lookUp('unknown-block')).toEqual({ asked: PEERS.length, results: ['unknown-block'] })
+    expect(requestOldBlock('too-old')).toEqual({ asked: PEERS.length, results: ['too-old'] })
+    expect(requestOldBlock('unknown-block')).toEqual({ asked: PEERS.length, results: ['unknown-block'] })
   })
 
   it('asks only three peers after any other error', () => {
-    expect(lookUp('not-there')).toEqual({ asked: 3, results: ['not-there'] })
+    expect(requestOldBlock('not-there')).toEqual({ asked: 3, results: ['not-there'] })
   })
 })

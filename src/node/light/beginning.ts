@@ -10,7 +10,7 @@ import { StateHeader } from '../../core/light/schema'
 import type { Checkpoint } from '../../core/light/stateHeader'
 import { blockHash } from '../../core/signing'
 import type { NodeStore } from '../ports'
-import { keptHeaders } from './keptHeaders'
+import { readStoredHeaders } from './keptHeaders'
 
 /**
  * How the stored chain relates to a checkpoint:
@@ -20,21 +20,21 @@ import { keptHeaders } from './keptHeaders'
  * - `apart`: a chain is stored, but it has no block at that height.
  * - `nothing`: no chain is stored.
  */
-export type Held = { what: 'begun' | 'agrees' | 'apart' | 'nothing' } | { what: 'contradicts'; hash: string }
+export type CheckpointComparison = { what: 'begun' | 'agrees' | 'apart' | 'nothing' } | { what: 'contradicts'; hash: string }
 
-export async function heldAgainst(
+export async function compareWithStore(
   store: Pick<NodeStore, 'load' | 'range' | 'stateHeaders'>,
   networkId: Uint8Array,
   { height, hash }: Checkpoint
-): Promise<Held> {
-  const headers = (await keptHeaders(store)).flatMap(bytes => {
+): Promise<CheckpointComparison> {
+  const headers = (await readStoredHeaders(store)).flatMap(bytes => {
     const header = decode(StateHeader, bytes)
     return header.ok ? [header.value.header] : []
   })
-  const kept = headers.find(header => header.height === height)
-  if (kept !== undefined) {
-    const found = blockHash(networkId, kept)
-    return equalBytes(found, hash) ? { what: 'begun' } : { what: 'contradicts', hash: toHex(found) }
+  const storedHeader = headers.find(header => header.height === height)
+  if (storedHeader !== undefined) {
+    const storedHash = blockHash(networkId, storedHeader)
+    return equalBytes(storedHash, hash) ? { what: 'begun' } : { what: 'contradicts', hash: toHex(storedHash) }
   }
   const [block] = await store.range(height, 1)
   if (block?.height === height) return block.hash === toHex(hash) ? { what: 'agrees' } : { what: 'contradicts', hash: block.hash }
@@ -48,25 +48,25 @@ export async function heldAgainst(
  * @returns the checkpoint, or undefined to continue from the stored chain. Fails with
  *   `checkpoint-damaged` if the checkpoint is malformed, or with `checkpoint-contradicts`.
  */
-export async function beginning(
-  store: Parameters<typeof heldAgainst>[0],
+export async function startingCheckpoint(
+  store: Parameters<typeof compareWithStore>[0],
   networkId: string,
-  named: NamedCheckpoint,
-  tell: (sentence: string) => void = () => undefined
+  linkCheckpoint: NamedCheckpoint,
+  notify: (message: string) => void = () => undefined
 ): Promise<Result<Checkpoint | undefined>> {
   // The value may come from browser storage, so its type cannot be trusted.
-  const { height, hash: text } = named as { height: unknown; hash: unknown }
+  const { height, hash: text } = linkCheckpoint as { height: unknown; hash: unknown }
   const hash = typeof text === 'string' ? fromHex(text) : null
   if (hash?.length !== 32 || typeof height !== 'number' || !Number.isSafeInteger(height) || height < 1)
     return { ok: false, code: 'checkpoint-damaged', message: 'The link’s checkpoint is damaged: it needs a block height and a hash of 64 hex digits. Ask for the link again.' }
-  const held = await heldAgainst(store, fromHex(networkId)!, { height, hash })
-  if (held.what === 'contradicts')
+  const comparison = await compareWithStore(store, fromHex(networkId)!, { height, hash })
+  if (comparison.what === 'contradicts')
     return {
       ok: false,
       code: 'checkpoint-contradicts',
-      message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this tab has ${held.hash.slice(0, 16)}… at that height, so they are on different chains. This tab’s chain was not changed. Ask for a new link, or try again to continue with this tab’s chain.`
+      message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this tab has ${comparison.hash.slice(0, 16)}… at that height, so they are on different chains. This tab’s chain was not changed. Ask for a new link, or try again to continue with this tab’s chain.`
     }
-  if (held.what === 'begun' || held.what === 'nothing') return { ok: true, value: { height, hash } }
-  tell('This tab already has a chain and continues from it, so the link’s checkpoint is not needed.')
+  if (comparison.what === 'begun' || comparison.what === 'nothing') return { ok: true, value: { height, hash } }
+  notify('This tab already has a chain and continues from it, so the link’s checkpoint is not needed.')
   return { ok: true, value: undefined }
 }

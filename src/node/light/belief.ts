@@ -6,7 +6,7 @@
 import { equalBytes, fromUtf8, utf8 } from '../../core/bytes'
 import { HeaderSync } from '../../core/light/headerSync'
 import { equalSets, genesisTrust, inspectStateHeader, linkStateHeader, trustCheckpoint } from '../../core/light/stateHeader'
-import type { Checkpoint, Inspected, TrustedState } from '../../core/light/stateHeader'
+import type { Checkpoint, InspectedHeader, TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import type { ProofReply } from '../../core/proof/schema'
 import { formatSubject } from '../../core/proof/subject'
@@ -17,12 +17,12 @@ import type { BlockRecord } from '../../core/schema'
 import { blockHash } from '../../core/signing'
 import { historiesCanConflict } from '../peers/conflicts'
 import type { PeerId } from '../ports'
-import type { LightDesk } from './lightDesk'
-import type { CheckpointTrouble } from './messages'
-import { Trail } from './trail'
+import type { LightContext } from './lightDesk'
+import type { CheckpointError } from './messages'
+import { HeaderChain } from './trail'
 
 /** The checkpoint is reported as unavailable once this many peers have failed to serve it. */
-const MAX_WITHOUT = 3
+const MAX_CHECKPOINT_MISSES = 3
 /** Rejection codes that an honest peer with a conflicting history can cause. */
 export const LINK_FAILURES: ReadonlySet<string> = new Set(['different-set', 'not-linked', 'unlinked'])
 /** Error codes from a peer that has no final block above the requested height. */
@@ -31,17 +31,17 @@ const NOT_AHEAD: ReadonlySet<string> = new Set(['not-yet', 'nothing-final'])
 const BUSY = fail('busy', 'too many requests are in flight')
 const OTHER_HISTORY = fail('other-history', 'the peer has finalised different blocks from this node')
 
-type Then = (failure: Failure | null) => void
+type SyncCallback = (failure: Failure | null) => void
 
-export class Belief {
-  trail: Trail
+export class TrustTracker {
+  headerChain: HeaderChain
   /**
    * True once the node has a root of trust: genesis, or the checkpoint after its header has
    * arrived.
    */
-  begun: boolean
+  isBootstrapped: boolean
   /** The reason why the node cannot sync from the checkpoint, or null if no problem is known. */
-  trouble: CheckpointTrouble | null = null
+  checkpointError: CheckpointError | null = null
   /**
    * Two certified headers that contradict each other. Once this is set, the node accepts no more
    * headers.
@@ -53,44 +53,44 @@ export class Belief {
    */
   isCurrent = false
   /** True if the authority has shown a final history that conflicts with the trusted one. */
-  isParted = false
-  #hasMetConflict = false
+  hasDiverged = false
+  #hasSeenConflict = false
   /** The number of ancestry proofs in flight. */
-  #proving = 0
+  #pendingAncestryProofs = 0
   /**
    * Peers that, since start-up, have failed to serve the checkpoint or a header that follows from
    * it.
    */
-  readonly #without = new Set<PeerId>()
+  readonly #checkpointMisses = new Set<PeerId>()
 
   /**
    * @param checkpoint the trusted checkpoint, or null to start from genesis
    * @param steps headers stored by an earlier run, which are checked again
    */
   constructor(
-    readonly desk: LightDesk,
+    readonly context: LightContext,
     readonly checkpoint: Checkpoint | null,
     steps: readonly StateHeader[]
   ) {
-    this.trail = new Trail(desk.network, genesisTrust(desk.genesis))
-    this.begun = checkpoint === null
-    for (const step of steps) if (!this.begun) this.#beginAt(step)
-    if (this.begun) for (const step of steps) this.trail.take(step)
+    this.headerChain = new HeaderChain(context.network, genesisTrust(context.genesis))
+    this.isBootstrapped = checkpoint === null
+    for (const step of steps) if (!this.isBootstrapped) this.#bootstrapFrom(step)
+    if (this.isBootstrapped) for (const step of steps) this.headerChain.take(step)
   }
 
   /** True while a header request is in flight. Other requests may depend on its result. */
-  get isAsking(): boolean {
-    return this.#proving > 0 || this.desk.inFlight('stateHeaderRequest')
+  get isSyncing(): boolean {
+    return this.#pendingAncestryProofs > 0 || this.context.inFlight('stateHeaderRequest')
   }
 
   /**
    * Requests the checkpoint's header if it is still missing, and otherwise syncs to the peer's
    * newest state.
    */
-  seek(peer: PeerId): void {
-    if (this.begun) return this.follow(peer, () => undefined)
+  advance(peer: PeerId): void {
+    if (this.isBootstrapped) return this.syncFrom(peer, () => undefined)
     const { height } = this.checkpoint!
-    this.desk.ask(peer, 'stateHeaderRequest', { above: height - 1, height }, answer => {
+    this.context.ask(peer, 'stateHeaderRequest', { above: height - 1, height }, answer => {
       if (answer.ok) this.#takeCheckpoint(peer, answer.value.headers[0] ?? null)
     })
   }
@@ -101,12 +101,12 @@ export class Belief {
    * Starts the header chain at `header`.
    * @returns false if the header does not match the checkpoint
    */
-  #beginAt(header: StateHeader): boolean {
-    const { network } = this.desk
+  #bootstrapFrom(header: StateHeader): boolean {
+    const { network } = this.context
     const trusted = trustCheckpoint(network, this.checkpoint!, header)
     if (!trusted.ok) return false
-    this.trail = new Trail(network, trusted.value, header)
-    this.begun = true
+    this.headerChain = new HeaderChain(network, trusted.value, header)
+    this.isBootstrapped = true
     return true
   }
 
@@ -115,14 +115,14 @@ export class Belief {
    * checkpoint's hash.
    */
   #takeCheckpoint(from: PeerId, header: StateHeader | null): void {
-    if (this.begun) return
-    if (header !== null && this.#beginAt(header)) {
-      this.trouble = null
-      this.#without.clear()
-      this.desk.event({ kind: 'checkpoint', state: this.trail.head })
-      this.#tellHead()
-    } else if (header !== null && this.#leadsElsewhere(header)) this.trouble = 'checkpoint-other-chain'
-    else this.#noteWithout(from, 'checkpoint-unproved')
+    if (this.isBootstrapped) return
+    if (header !== null && this.#bootstrapFrom(header)) {
+      this.checkpointError = null
+      this.#checkpointMisses.clear()
+      this.context.event({ kind: 'checkpoint', state: this.headerChain.head })
+      this.#emitHead()
+    } else if (header !== null && this.#contradictsCheckpoint(header)) this.checkpointError = 'checkpoint-other-chain'
+    else this.#noteCheckpointMiss(from, 'checkpoint-unproved')
   }
 
   /**
@@ -130,21 +130,21 @@ export class Belief {
    * checkpoint is not on this network's chain, or more than a third of the validators are
    * Byzantine.
    */
-  #leadsElsewhere(header: StateHeader): boolean {
+  #contradictsCheckpoint(header: StateHeader): boolean {
     const { height, hash } = this.checkpoint!
-    const inspected = inspectStateHeader(this.desk.network, header)
+    const inspected = inspectStateHeader(this.context.network, header)
     if (!inspected.ok || inspected.value.state.height !== height || equalBytes(inspected.value.state.hash, hash)) return false
-    return linkStateHeader(genesisTrust(this.desk.genesis), inspected.value).ok
+    return linkStateHeader(genesisTrust(this.context.genesis), inspected.value).ok
   }
 
   /**
    * Reports the error only after several peers, or all of them, have failed. A single peer may
    * simply have joined too late.
    */
-  #noteWithout(from: PeerId, trouble: CheckpointTrouble): void {
-    this.#without.add(from)
-    const asked = this.desk.peers.all().filter(({ light, publicKey }) => !light && publicKey !== null)
-    if (this.#without.size >= Math.min(MAX_WITHOUT, asked.length)) this.trouble ??= trouble
+  #noteCheckpointMiss(from: PeerId, error: CheckpointError): void {
+    this.#checkpointMisses.add(from)
+    const asked = this.context.peers.all().filter(({ light, publicKey }) => !light && publicKey !== null)
+    if (this.#checkpointMisses.size >= Math.min(MAX_CHECKPOINT_MISSES, asked.length)) this.checkpointError ??= error
   }
 
   // -------------------------------------------------------------------------------------- headers
@@ -153,44 +153,44 @@ export class Belief {
    * Syncs to the newest state that the peer can prove.
    * @param onDone called with null on success, or with the failure
    */
-  follow(peer: PeerId, then: Then): void {
-    if (this.#checksAncestry) this.#proveAncestry(peer, then)
-    else this.#walk(peer, then)
+  syncFrom(peer: PeerId, onDone: SyncCallback): void {
+    if (this.#checksAncestry) this.#proveAncestry(peer, onDone)
+    else this.#syncHeaders(peer, onDone)
   }
 
   /**
    * Fetches headers until the head reaches the peer's newest state. The caller must ensure that the
    * peer's history contains the current head.
    */
-  #walk(peer: PeerId, then: Then): void {
-    const sync = new HeaderSync(this.desk.network, this.trail.head)
+  #syncHeaders(peer: PeerId, onDone: SyncCallback): void {
+    const sync = new HeaderSync(this.context.network, this.headerChain.head)
     const ask = (): void => {
-      const asked = this.desk.ask(peer, 'stateHeaderRequest', sync.wants!, answer => {
-        const failure = answer.ok ? this.#take(sync, peer, answer.value.headers[0] ?? null) : answer
-        if (failure === null && sync.wants !== null) ask()
-        else then(failure)
+      const asked = this.context.ask(peer, 'stateHeaderRequest', sync.nextQuery!, answer => {
+        const failure = answer.ok ? this.#takeHeader(sync, peer, answer.value.headers[0] ?? null) : answer
+        if (failure === null && sync.nextQuery !== null) ask()
+        else onDone(failure)
       })
-      if (!asked) then(BUSY)
+      if (!asked) onDone(BUSY)
     }
     ask()
   }
 
-  #take(sync: HeaderSync, from: PeerId, header: StateHeader | null): Failure | null {
-    const done = sync.outcome.steps.length
+  #takeHeader(sync: HeaderSync, from: PeerId, header: StateHeader | null): Failure | null {
+    const stepCount = sync.outcome.steps.length
     // Another peer may meanwhile have moved the head to a block that this peer does not have.
-    const isProved = equalBytes(sync.outcome.trusted.hash, this.trail.head.hash)
-    const taken = sync.take(header)
-    for (const step of sync.outcome.steps.slice(done)) {
+    const isProved = equalBytes(sync.outcome.trusted.hash, this.headerChain.head.hash)
+    const taken = sync.handleAnswer(header)
+    for (const step of sync.outcome.steps.slice(stepCount)) {
       if (isProved) this.accept(step)
-      else this.believe(step, from)
+      else this.acceptIfOnChain(step, from)
     }
     if (!taken.ok) {
       // `HeaderSync` just rejects a different block at a known height, but this node must check
       // whether the header is evidence of a fork.
-      const refused = header === null ? null : this.believe(header, from)
-      if (refused?.code === 'fork' || refused === OTHER_HISTORY) return refused
-      if (LINK_FAILURES.has(taken.code)) this.desk.doubt(from, taken.code)
-      else this.desk.accuse(from, taken.code)
+      const rejection = header === null ? null : this.acceptIfOnChain(header, from)
+      if (rejection?.code === 'fork' || rejection === OTHER_HISTORY) return rejection
+      if (LINK_FAILURES.has(taken.code)) this.context.reportMismatch(from, taken.code)
+      else this.context.reportInvalidReply(from, taken.code)
       this.#noteDeadEnd(from)
       return taken
     }
@@ -198,13 +198,13 @@ export class Belief {
   }
 
   #noteDeadEnd(from: PeerId): void {
-    if (this.checkpoint !== null && !this.isCurrent) this.#noteWithout(from, 'checkpoint-dead-end')
+    if (this.checkpoint !== null && !this.isCurrent) this.#noteCheckpointMiss(from, 'checkpoint-dead-end')
   }
 
   #noteCurrent(): null {
-    if (!this.isCurrent) this.desk.event({ kind: 'newest', state: this.trail.head })
+    if (!this.isCurrent) this.context.event({ kind: 'newest', state: this.headerChain.head })
     this.isCurrent = true
-    this.trouble = null
+    this.checkpointError = null
     return null
   }
 
@@ -213,17 +213,17 @@ export class Belief {
    * @returns null on success. Otherwise `not-linked` or `ancestry-unknown` if `syncFrom` must run
    *   first, `not-later` for an older block whose ancestry is unknown, or `other-history`.
    */
-  believe(header: StateHeader, from: PeerId): Failure | null {
+  acceptIfOnChain(header: StateHeader, from: PeerId): Failure | null {
     if (!this.#checksAncestry || this.fork !== null) return this.accept(header)
-    const inspected = inspectStateHeader(this.desk.network, header)
+    const inspected = inspectStateHeader(this.context.network, header)
     if (!inspected.ok) return inspected
-    switch (this.trail.compare(inspected.value)) {
+    switch (this.headerChain.compare(inspected.value)) {
       case 'same':
         return this.accept(header)
       case 'conflicting':
         return this.#isEquivocation(inspected.value) ? this.accept(header) : this.noteConflict(from)
       case 'unknown':
-        return fail(header.header.height > this.trail.head.height ? 'ancestry-unknown' : 'not-later', 'the block is not known to be on the trusted chain')
+        return fail(header.header.height > this.headerChain.head.height ? 'ancestry-unknown' : 'not-later', 'the block is not known to be on the trusted chain')
     }
   }
 
@@ -233,12 +233,12 @@ export class Belief {
    */
   accept(header: StateHeader): Failure | null {
     if (this.fork !== null) return fail('fork', 'this node has seen a fork and accepts no more headers')
-    const taken = this.trail.take(header)
+    const taken = this.headerChain.take(header)
     if (!taken.ok) {
       if (taken.code === 'fork') this.#noteFork(header)
       return taken
     }
-    if (taken.value) this.#tellHead()
+    if (taken.value) this.#emitHead()
     return null
   }
 
@@ -249,59 +249,59 @@ export class Belief {
    * histories can conflict. Genesis needs no check because every history contains it.
    */
   get #checksAncestry(): boolean {
-    return this.trail.head.height > 0 && historiesCanConflict(this.desk.genesis)
+    return this.headerChain.head.height > 0 && historiesCanConflict(this.context.genesis)
   }
 
   /**
    * Asks the peer to prove which block its newest state records at the height of this node's head.
    */
-  #proveAncestry(peer: PeerId, then: Then): void {
-    const { head } = this.trail
+  #proveAncestry(peer: PeerId, onDone: SyncCallback): void {
+    const { head } = this.headerChain
     const subject = utf8(formatSubject({ kind: 'block', height: head.height }))
-    const asked = this.desk.ask(peer, 'proofRequest', { subject }, answer => {
-      this.#proving--
-      if (answer.ok) this.#takeAncestry(peer, head, answer.value, then)
-      else then(answer)
+    const asked = this.context.ask(peer, 'proofRequest', { subject }, answer => {
+      this.#pendingAncestryProofs--
+      if (answer.ok) this.#takeAncestry(peer, head, answer.value, onDone)
+      else onDone(answer)
     })
-    if (asked) this.#proving++
-    else then(BUSY)
+    if (asked) this.#pendingAncestryProofs++
+    else onDone(BUSY)
   }
 
-  #takeAncestry(peer: PeerId, base: TrustedState, { proof: [proof], code }: ProofReply, then: Then): void {
-    if (proof === undefined) return this.#withoutAncestry(peer, base, fromUtf8(code) ?? '', then)
-    const opened = openProof(this.desk.network, { kind: 'block', height: base.height }, proof)
+  #takeAncestry(peer: PeerId, base: TrustedState, { proof: [proof], code }: ProofReply, onDone: SyncCallback): void {
+    if (proof === undefined) return this.#onMissingAncestry(peer, base, fromUtf8(code) ?? '', onDone)
+    const opened = openProof(this.context.network, { kind: 'block', height: base.height }, proof)
     if (!opened.ok) {
-      this.desk.accuse(peer, opened.code)
-      return then(opened)
+      this.context.reportInvalidReply(peer, opened.code)
+      return onDone(opened)
     }
-    if (!equalBytes((opened.value.value as BlockRecord).hash, base.hash)) return then(this.noteConflict(peer))
-    const hasMoved = this.trail.head !== base
-    const refused = hasMoved ? this.believe(proof.header, peer) : this.accept(proof.header)
-    if (refused === null) {
-      this.desk.peers.noteConflict(peer, false)
-      then(this.#noteCurrent())
-    } else if (!hasMoved && LINK_FAILURES.has(refused.code)) this.#walk(peer, then)
-    else then(refused)
+    if (!equalBytes((opened.value.value as BlockRecord).hash, base.hash)) return onDone(this.noteConflict(peer))
+    const hasMoved = this.headerChain.head !== base
+    const rejection = hasMoved ? this.acceptIfOnChain(proof.header, peer) : this.accept(proof.header)
+    if (rejection === null) {
+      this.context.peers.noteConflict(peer, false)
+      onDone(this.#noteCurrent())
+    } else if (!hasMoved && LINK_FAILURES.has(rejection.code)) this.#syncHeaders(peer, onDone)
+    else onDone(rejection)
   }
 
   /**
    * Handles a peer that has no ancestry proof. Proving an old head requires the blocks of its era,
    * which most peers have pruned.
    */
-  #withoutAncestry(peer: PeerId, base: TrustedState, code: string, then: Then): void {
-    if (NOT_AHEAD.has(code)) return then(this.#noteCurrent())
-    if (code !== 'too-old' || this.trail.head !== base) return then(fail('no-proof', 'the peer has no proof'))
-    if (this.isParted || this.desk.peers.conflictsWith(peer)) return then(OTHER_HISTORY)
-    const { authority } = this.desk
+  #onMissingAncestry(peer: PeerId, base: TrustedState, code: string, onDone: SyncCallback): void {
+    if (NOT_AHEAD.has(code)) return onDone(this.#noteCurrent())
+    if (code !== 'too-old' || this.headerChain.head !== base) return onDone(fail('no-proof', 'the peer has no proof'))
+    if (this.hasDiverged || this.context.peers.conflictsWith(peer)) return onDone(OTHER_HISTORY)
+    const { authority } = this.context
     const walk = (): void =>
-      this.#walk(peer, failure => {
-        if (this.trail.head !== base) this.desk.event({ kind: 'ancestry-unproved', height: base.height })
-        then(failure)
+      this.#syncHeaders(peer, failure => {
+        if (this.headerChain.head !== base) this.context.event({ kind: 'ancestry-unproved', height: base.height })
+        onDone(failure)
       })
     if (authority === null || authority === peer) return walk()
     this.#proveAncestry(authority, failure => {
-      if (this.trail.head !== base) this.follow(peer, then)
-      else if (failure === OTHER_HISTORY) then(failure)
+      if (this.headerChain.head !== base) this.syncFrom(peer, onDone)
+      else if (failure === OTHER_HISTORY) onDone(failure)
       else walk()
     })
   }
@@ -310,9 +310,9 @@ export class Belief {
    * Returns true if the same validator set certified both blocks. Two quorums of one set overlap,
    * so a recovery checkpoint cannot explain the conflict.
    */
-  #isEquivocation(other: Inspected): boolean {
-    const known = this.trail.headers.find(({ header }) => header.height === other.state.height)
-    const inspected = known === undefined ? null : inspectStateHeader(this.desk.network, known)
+  #isEquivocation(other: InspectedHeader): boolean {
+    const known = this.headerChain.headers.find(({ header }) => header.height === other.state.height)
+    const inspected = known === undefined ? null : inspectStateHeader(this.context.network, known)
     return inspected?.ok === true && equalSets(inspected.value.signedBy, other.signedBy)
   }
 
@@ -321,26 +321,26 @@ export class Belief {
    * not penalised.
    */
   noteConflict(peer: PeerId): Failure {
-    const isAuthority = peer === this.desk.authority
-    if (isAuthority ? !this.isParted : !this.#hasMetConflict) this.desk.event({ kind: 'conflict', isAuthority })
-    this.#hasMetConflict = true
-    this.isParted ||= isAuthority
-    this.desk.peers.noteConflict(peer)
+    const isAuthority = peer === this.context.authority
+    if (isAuthority ? !this.hasDiverged : !this.#hasSeenConflict) this.context.event({ kind: 'conflict', isAuthority })
+    this.#hasSeenConflict = true
+    this.hasDiverged ||= isAuthority
+    this.context.peers.noteConflict(peer)
     this.#noteDeadEnd(peer)
     return OTHER_HISTORY
   }
 
-  #tellHead(): void {
-    this.desk.event({ kind: 'head', state: this.trail.head })
-    this.desk.effect({ type: 'keep', steps: this.trail.steps })
+  #emitHead(): void {
+    this.context.event({ kind: 'head', state: this.headerChain.head })
+    this.context.effect({ type: 'keep', steps: this.headerChain.steps })
   }
 
   #noteFork(other: StateHeader): void {
     const { height } = other.header
-    const known = this.trail.headers.find(({ header }) => header.height === height)
+    const known = this.headerChain.headers.find(({ header }) => header.height === height)
     assert(known !== undefined, 'a fork requires a trusted header at the same height')
     this.fork = { known, other }
-    const hash = ({ header }: StateHeader): Uint8Array => blockHash(this.desk.network.networkId, header)
-    this.desk.event({ kind: 'fork', height, known: hash(known), other: hash(other) })
+    const hash = ({ header }: StateHeader): Uint8Array => blockHash(this.context.network.networkId, header)
+    this.context.event({ kind: 'fork', height, known: hash(known), other: hash(other) })
   }
 }

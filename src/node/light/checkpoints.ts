@@ -25,12 +25,12 @@ export const CHECKPOINT_INTERVAL = 16
  * Maximum number of checkpoint headers in memory. They cover 4,096 heights, over two hours at 2 s
  * per block. A header takes 2 kB with ten validators and 14 kB with the largest sets.
  */
-export const KEPT_CHECKPOINTS = 256
+export const RETAINED_CHECKPOINTS = 256
 
-export class Checkpoints {
+export class CheckpointHeaders {
   readonly #network: LightNetwork
   /** Encoded headers by height, in ascending order. */
-  readonly #kept = new Map<number, Uint8Array>()
+  readonly #headers = new Map<number, Uint8Array>()
   /**
    * The newest checkpoint block while it awaits a certificate, and the headers of its descendants.
    */
@@ -65,17 +65,17 @@ export class Checkpoints {
     // The state after an epoch's last block lists only later validator sets, so that block must
     // wait for a descendant's certificate.
     if (!inspectStateHeader(this.#network, header).ok) return
-    this.#kept.set(entry.height, encode(StateHeader, header))
+    this.#headers.set(entry.height, encode(StateHeader, header))
     this.#pending = null
-    if (this.#kept.size > KEPT_CHECKPOINTS) this.#kept.delete(this.#kept.keys().next().value!)
+    if (this.#headers.size > RETAINED_CHECKPOINTS) this.#headers.delete(this.#headers.keys().next().value!)
   }
 
   /**
    * @param height defaults to the newest checkpoint
    * @returns the header, or null if none is retained at that height
    */
-  at(height = [...this.#kept.keys()].at(-1)): StateHeader | null {
-    const header = decode(StateHeader, this.#kept.get(height ?? 0) ?? new Uint8Array(0))
+  at(height = [...this.#headers.keys()].at(-1)): StateHeader | null {
+    const header = decode(StateHeader, this.#headers.get(height ?? 0) ?? new Uint8Array(0))
     return header.ok ? header.value : null
   }
 }

@@ -18,24 +18,24 @@ import type { Transaction } from '../../core/schema'
 import { blockHash } from '../../core/signing'
 import { signerAt } from '../../core/testing/network'
 import { decodeMessage, encodeMessage } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { fail, ok } from '../../core/result'
 import { MemoryStore } from '../../platform/memoryStore'
-import { BlockDesk } from '../blocks/blockDesk'
+import { BlockQueries } from '../blocks/blockDesk'
 import { serveRange } from '../peers/serveRange'
 import type { StoredBlock } from '../ports'
-import { NodeTable } from '../testing/table'
-import { Eras } from './eras'
+import { TestCluster } from '../testing/table'
+import { EraCache } from './eras'
 import { proofFileOf } from './proofFileOf'
-import { ProofDesk } from './proofDesk'
-import type { Others } from './proofDesk'
+import { ProofQueries } from './proofDesk'
+import type { ProofPeers } from './proofDesk'
 import { transferOf } from '../wishes/payloads'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
-const NOBODY: Others = { peers: () => [], ask: async () => fail('timeout') }
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
+const NO_PEERS: ProofPeers = { peers: () => [], ask: async () => fail('timeout') }
 
 /** A block store that counts its range reads. */
-class Shelf {
+class CountingStore {
   reads = 0
 
   constructor(readonly blocks: readonly StoredBlock[]) {}
@@ -51,20 +51,20 @@ class Shelf {
 }
 
 describe('proofs of old blocks', () => {
-  let table: NodeTable
+  let table: TestCluster
   /** All final blocks, plus a sibling that was never finalised at every tenth height. */
   let stored: StoredBlock[]
   let old: { hash: string; height: number; transaction: Transaction }
-  let shelf: Shelf
+  let store: CountingStore
   const core = () => table.cores[0]!
-  const queries = (blocks = shelf, others = NOBODY) => new ProofDesk(core(), blocks, others)
+  const queries = (blocks = store, others = NO_PEERS) => new ProofQueries(core(), blocks, others)
 
   beforeAll(() => {
-    table = new NodeTable({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+    table = new TestCluster({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
     table.run(4000)
     table.submit(1, transferOf(signerAt(0).publicKey, 5n, 1n))
     while (core().tree.final.height < RECENT_HASHES + 12) table.run(10_000)
-    stored = [...table.disks[0]!.blocks.values()]
+    stored = [...table.stores[0]!.blocks.values()]
       .filter(({ height }) => height <= core().tree.final.height)
       .flatMap(({ hash, height, bytes }) => {
         const own = { hash, height, bytes, subjects: [] }
@@ -74,7 +74,7 @@ describe('proofs of old blocks', () => {
         return [{ hash: toHex(blockHash(core().networkId, sibling.header)), height, bytes: encode(Block, sibling), subjects: [] }, own]
       })
       .sort((a, b) => a.height - b.height)
-    shelf = new Shelf(stored)
+    store = new CountingStore(stored)
     for (const { hash, height, bytes } of stored) {
       const block = decode(Block, bytes)
       const transaction = block.ok ? block.value.transactions.find(({ kind }) => kind === 2) : undefined
@@ -85,7 +85,7 @@ describe('proofs of old blocks', () => {
   it('are built from the store despite sibling blocks, with one read of each era', async () => {
     expect(old.height).toBeLessThan(core().tree.final.height - RECENT_HASHES)
     const service = queries()
-    const before = shelf.reads
+    const before = store.reads
     for (const height of [0, 1, 7, old.height]) {
       const proof = await service.proofOf(`block/${height}`)
       if (!proof.ok) throw new Error(`${height}: ${proof.code}`)
@@ -97,7 +97,7 @@ describe('proofs of old blocks', () => {
       expect(checkProof(parsed.value, verifier)).toMatchObject({ ok: true, proved: { value: { height } } })
     }
     // An era takes eight pages of 32 blocks, plus one for each page that ended with a sibling.
-    expect(shelf.reads - before).toBeLessThanOrEqual(16)
+    expect(store.reads - before).toBeLessThanOrEqual(16)
   })
 
   it('cover transactions too, when a peer requests them', async () => {
@@ -114,15 +114,15 @@ describe('proofs of old blocks', () => {
   it('fail for a block that was never finalised, and report pruned or future blocks by error code', async () => {
     const sibling = stored.find(({ height }, i) => height === 10 && stored[i + 1]!.height === 10)!
     expect(await queries().proofOf(`transaction/${sibling.hash}/0`)).toMatchObject({ ok: false })
-    const pruned = new Shelf(stored.filter(({ height }) => height > 20))
+    const pruned = new CountingStore(stored.filter(({ height }) => height > 20))
     expect(await queries(pruned).proofOf('block/3')).toMatchObject({ code: 'too-old' })
     expect(await queries(pruned).proofOf(`transaction/${old.hash}/0`)).toMatchObject({ code: 'unknown-block' })
-    expect(await new Eras(core().genesis, pruned).records(0, new Uint8Array(32))).toBeNull()
+    expect(await new EraCache(core().genesis, pruned).records(0, new Uint8Array(32))).toBeNull()
     expect(await queries().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
   })
 
   it('share one read of the era between concurrent requests, and reject requests beyond the queue limit', async () => {
-    const counted = new Shelf(stored)
+    const counted = new CountingStore(stored)
     const service = queries(counted)
     const answers = await Promise.all(Array.from({ length: 40 }, (_, i) => service.proofOf(`block/${i % 8}`)))
     const done = answers.filter(answer => answer.ok).length
@@ -135,14 +135,14 @@ describe('proofs of old blocks', () => {
 
   it('fail with too-old instead of throwing when the store fails', async () => {
     const broken = { range: async () => Promise.reject(new Error('disk')), block: async () => Promise.reject(new Error('disk')) }
-    expect(await new ProofDesk(core(), broken, NOBODY).proofOf('block/3')).toMatchObject({ code: 'too-old' })
+    expect(await new ProofQueries(core(), broken, NO_PEERS).proofOf('block/3')).toMatchObject({ code: 'too-old' })
   })
 
   it('are fetched from peers after pruning, and accepted only if they link to the node\'s own final chain', async () => {
-    const pruned = new Shelf([])
+    const pruned = new CountingStore([])
     const honest = await queries().answer(new TextEncoder().encode('block/3'))
     const asked: string[] = []
-    const others = (answers: Record<string, Uint8Array | null>): Others => ({
+    const others = (answers: Record<string, Uint8Array | null>): ProofPeers => ({
       peers: () => Object.keys(answers),
       ask: async peer => {
         asked.push(peer)
@@ -166,14 +166,14 @@ describe('proofs of old blocks', () => {
   })
 
   describe('a newly joined node without old blocks', () => {
-    const certificate = async (kind: string, height: number) => table.disks[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
+    const certificate = async (kind: string, height: number) => table.stores[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
     /**
      * Creates a node whose only peer has all blocks, has none, or answers each request with the
      * following block.
      */
     const newcomer = (peer: 'archive' | 'empty' | 'liar') => {
       const asked: string[] = []
-      const queries = new BlockDesk(core(), new MemoryStore(), async question => {
+      const queries = new BlockQueries(core(), new MemoryStore(), async question => {
         asked.push(question!.name)
         if (peer === 'empty') return null
         const request = decodeMessage(question!.request, ['proofRequest', 'rangeRequest'])
@@ -182,8 +182,8 @@ describe('proofs of old blocks', () => {
         const from = kind === 'rangeRequest' ? value.from + (peer === 'liar' ? 1 : 0) : 0
         const answer =
           kind === 'proofRequest'
-            ? await new ProofDesk(core(), shelf, NOBODY).answer(value.subject)
-            : await serveRange({ range: shelf.range.bind(shelf), certificate }, from, 64)
+            ? await new ProofQueries(core(), store, NO_PEERS).answer(value.subject)
+            : await serveRange({ range: store.range.bind(store), certificate }, from, 64)
         const read = decodeMessage(answer, ['proofReply', 'rangeReply'])
         return read.ok ? question!.use(read.value) : null
       })

@@ -3,7 +3,7 @@
  * state holds only each era's root, and records that do not hash to that root are discarded, so the
  * store need not be trusted.
  */
-import { hexOf, toHex } from '../../core/bytes'
+import { cachedHex, toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { genesisState } from '../../core/genesis'
 import { RECENT_HASHES } from '../../core/limits'
@@ -17,23 +17,23 @@ import type { NodeStore } from '../ports'
  * The number of blocks per store read. Bodies are discarded after each read, and 32 of the largest
  * take 8 MiB.
  */
-const PAGE = 32
+const BLOCKS_PER_READ = 32
 /**
  * Maximum number of cached eras, each with 256 records of 180 bytes. A request for an old block is
  * usually followed by requests for its neighbours.
  */
-const KEPT_ERAS = 8
+const MAX_CACHED_ERAS = 8
 /**
  * Maximum number of requests waiting for an era to be read. Further requests get null, so the
  * requester tries another node.
  */
 const MAX_WAITING = 16
 
-export class Eras {
+export class EraCache {
   readonly #genesis: Genesis
   readonly #store: Pick<NodeStore, 'range'>
   /** Records by the era's root in hex, with the most recently used last. */
-  readonly #kept = new Map<string, readonly BlockRecord[]>()
+  readonly #cache = new Map<string, readonly BlockRecord[]>()
   /** Serialises reads, so that only one era is read at a time. */
   #reading: Promise<unknown> = Promise.resolve()
   #waiting = 0
@@ -57,41 +57,41 @@ export class Eras {
   }
 
   async #records(era: number, root: Uint8Array): Promise<readonly BlockRecord[] | null> {
-    const name = hexOf(root)
-    const records = this.#kept.get(name) ?? (await this.#read(era, name))
+    const key = cachedHex(root)
+    const records = this.#cache.get(key) ?? (await this.#read(era, key))
     if (records === null) return null
-    this.#kept.delete(name)
-    this.#kept.set(name, records)
-    if (this.#kept.size > KEPT_ERAS) this.#kept.delete(this.#kept.keys().next().value!)
+    this.#cache.delete(key)
+    this.#cache.set(key, records)
+    if (this.#cache.size > MAX_CACHED_ERAS) this.#cache.delete(this.#cache.keys().next().value!)
     return records
   }
 
   async #read(era: number, root: string): Promise<readonly BlockRecord[] | null> {
     const from = era * RECENT_HASHES
-    const found = new Map<string, BlockRecord>()
-    if (era === 0) found.set(hexOf(networkIdOf(this.#genesis)), genesisRecord(this.#genesis))
+    const byHash = new Map<string, BlockRecord>()
+    if (era === 0) byHash.set(cachedHex(networkIdOf(this.#genesis)), genesisRecord(this.#genesis))
     const end = from + RECENT_HASHES
     for (let next = from; next < end;) {
-      const page = await this.#store.range(next, PAGE)
-      for (const record of page.flatMap(({ bytes }) => recordOf(this.#genesis, bytes))) if (record.height < end) found.set(hexOf(record.hash), record)
+      const page = await this.#store.range(next, BLOCKS_PER_READ)
+      for (const record of page.flatMap(({ bytes }) => recordOf(this.#genesis, bytes))) if (record.height < end) byHash.set(cachedHex(record.hash), record)
       const last = page.at(-1)
-      if (last === undefined || page.length < PAGE) break
+      if (last === undefined || page.length < BLOCKS_PER_READ) break
       // The store may hold siblings of final blocks, so the next page may have more blocks of the
       // last height.
       next = last.height > next ? last.height : next + 1
     }
-    const tops = [...found.values()].filter(({ height }) => height === end - 1)
+    const tops = [...byHash.values()].filter(({ height }) => height === end - 1)
     for (const top of tops) {
-      const records = linkedDown(found, top, from)
+      const records = chainEndingAt(byHash, top, from)
       if (records !== null && toHex(RecentBlocks.hashTreeRoot(records)) === root) return records
     }
     return null
   }
 }
 
-function linkedDown(found: ReadonlyMap<string, BlockRecord>, top: BlockRecord, from: number): BlockRecord[] | null {
+function chainEndingAt(byHash: ReadonlyMap<string, BlockRecord>, top: BlockRecord, from: number): BlockRecord[] | null {
   const records: BlockRecord[] = []
-  for (let at: BlockRecord | undefined = top; at !== undefined; at = found.get(hexOf(at.parentHash))) {
+  for (let at: BlockRecord | undefined = top; at !== undefined; at = byHash.get(cachedHex(at.parentHash))) {
     records.push(at)
     if (at.height === from) return records.reverse()
   }

@@ -9,31 +9,31 @@ import { ROLE_FULL, VOTE_FINALISE } from '../../core/schema'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '../../core/testing/network'
 import { PROTOCOL_MAJOR } from '../../core/wire'
 import type { MessageOf } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { ReplyName, Verified } from '../messages'
-import { forkFile } from './forkFile'
+import { formatForkFile } from './forkFile'
 import { LightCore } from './lightCore'
 import type { LightEffect } from './messages'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const network = createNetwork(4)
 const { genesis, networkId, signers, tree } = network
 
 /** Returns the state header of a block at height 1, signed by three of the four validators. */
-function side(rank: number, by: number): StateHeader {
+function certifiedHeader(rank: number, firstSigner: number): StateHeader {
   const block = addBlock(tree, makeBlock(network, tree.final, { rank }))
   tree.stateOf(block)
-  return makeStateHeader(block.header, block.state!, certificateFor(network, signers.slice(by, by + 3), block, VOTE_FINALISE))
+  return makeStateHeader(block.header, block.state!, certificateFor(network, signers.slice(firstSigner, firstSigner + 3), block, VOTE_FINALISE))
 }
 
 describe('two valid headers for different blocks at one height (PROTOCOL “Light client”)', () => {
-  const [left, right] = [side(0, 0), side(1, 1)]
-  const all: LightEffect[] = []
+  const [left, right] = [certifiedHeader(0, 0), certifiedHeader(1, 1)]
+  const allEffects: LightEffect[] = []
   const core = new LightCore({ genesis, signer: signerAt(60), name: null })
   let now = genesis.time + 10_000
   const give = (input: Parameters<LightCore['handle']>[0]): void => {
     const effects = core.handle(input, now)
-    all.push(...effects)
+    allEffects.push(...effects)
     for (const effect of effects) if (effect.type === 'request') answer(effect)
   }
   const reply = <N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): void =>
@@ -53,24 +53,24 @@ describe('two valid headers for different blocks at one height (PROTOCOL “Ligh
 
   it('make a light node report a fork and keep both as evidence, even if they come from different peers', () => {
     give({ type: 'links', peers: ['0', '1'] })
-    for (let i = 0; i < 40 && core.belief.fork === null; i++) {
+    for (let i = 0; i < 40 && core.trust.fork === null; i++) {
       now += 2000
       give({ type: 'tick' })
     }
-    expect(core.belief.fork).not.toBeNull()
-    const event = all.flatMap(effect => (effect.type === 'event' && effect.event.kind === 'fork' ? [effect.event] : []))
+    expect(core.trust.fork).not.toBeNull()
+    const event = allEffects.flatMap(effect => (effect.type === 'event' && effect.event.kind === 'fork' ? [effect.event] : []))
     expect(event).toHaveLength(1)
-    const { known, other } = core.belief.fork!
+    const { known, other } = core.trust.fork!
     expect(new Set([known, other])).toEqual(new Set([left, right]))
     expect(toHex(event[0]!.known)).not.toBe(toHex(event[0]!.other))
     // The peers that served the headers are not necessarily the validators that equivocated.
-    expect(all.some(effect => effect.type === 'penalise')).toBe(false)
+    expect(allEffects.some(effect => effect.type === 'penalise')).toBe(false)
     give({ type: 'lookUp', id: 1, subject: 'head' })
     expect(core.head.height).toBe(1)
   })
 
   it('are exported as an independently verifiable file that names the validators who signed both', () => {
-    const file = JSON.parse(forkFile(genesis, core.belief.fork!)) as { known: { header: string }; other: { header: string }; liars: string[]; height: number }
+    const file = JSON.parse(formatForkFile(genesis, core.trust.fork!)) as { known: { header: string }; other: { header: string }; liars: string[]; height: number }
     for (const { header } of [file.known, file.other]) {
       const read = decode(StateHeader, fromHex(header)!)
       expect(read.ok && verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), read.value, verifier).ok).toBe(true)

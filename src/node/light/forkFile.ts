@@ -16,20 +16,20 @@ const FORK_FORMAT = 'quorumble-fork-1'
  * and its state header in hex. `liars` lists the public keys that signed both certificates, and may
  * be short or empty if different validator sets signed them.
  */
-export function forkFile(genesis: GenesisValue, { known, other }: { known: StateHeader; other: StateHeader }): string {
+export function formatForkFile(genesis: GenesisValue, { known, other }: { known: StateHeader; other: StateHeader }): string {
   const networkId = networkIdOf(genesis)
-  const side = (header: StateHeader) => ({ hash: toHex(blockHash(networkId, header.header)), header: toHex(encode(StateHeader, header)) })
+  const describeHeader = (header: StateHeader) => ({ hash: toHex(blockHash(networkId, header.header)), header: toHex(encode(StateHeader, header)) })
   const signers = (header: StateHeader): string[] => header.certificate.signatures.map(({ voter }) => toHex(voter))
-  const both = new Set(signers(other))
-  const liars = signers(known).filter(voter => both.has(voter))
+  const otherSigners = new Set(signers(other))
+  const equivocators = signers(known).filter(voter => otherSigners.has(voter))
   const file = {
     format: FORK_FORMAT,
     network: toHex(networkId),
     genesis: toHex(encode(Genesis, genesis)),
     height: known.header.height,
-    known: side(known),
-    other: side(other),
-    liars
+    known: describeHeader(known),
+    other: describeHeader(other),
+    liars: equivocators
   }
   return `${JSON.stringify(file, null, 1)}\n`
 }

@@ -8,22 +8,22 @@ import type { TrustedState } from '../../core/light/stateHeader'
  * The number of recent heads to sample. The estimate uses the head that arrived fastest, because
  * delay only makes the local clock seem ahead.
  */
-const KEPT = 8
+const MAX_SAMPLES = 8
 /** Fewer samples than this give no reliable estimate. */
-const LEAST = 3
+const MIN_SAMPLES = 3
 /**
  * Maximum expected age of a head on arrival, in block intervals. It covers the voting and the wait
  * for this node's next poll.
  */
-const LATE_BLOCKS = 2
+const MAX_DELAY_BLOCKS = 2
 /** A smaller skew is ignored, because delivery delay could explain it. */
-const OFF_MS = 60_000
+const MIN_REPORTED_SKEW_MS = 60_000
 
-export class HeadClock {
+export class ClockSkewEstimator {
   #height = 0
-  #risenAt = -Infinity
+  #advancedAt = -Infinity
   /** Each head's timestamp minus the local time of its arrival, in ms. */
-  readonly #ahead: number[] = []
+  readonly #samples: number[] = []
 
   /**
    * Samples a head. Heads that arrive in quick succession are skipped, because they are old blocks
@@ -31,12 +31,12 @@ export class HeadClock {
    */
   note({ height, timestamp }: Pick<TrustedState, 'height' | 'timestamp'>, now: number, blockIntervalMs: number): void {
     if (height <= this.#height) return
-    const isLive = now - this.#risenAt >= blockIntervalMs / 2
+    const isLive = now - this.#advancedAt >= blockIntervalMs / 2
     this.#height = height
-    this.#risenAt = now
+    this.#advancedAt = now
     if (!isLive) return
-    this.#ahead.push(timestamp - now)
-    if (this.#ahead.length > KEPT) this.#ahead.shift()
+    this.#samples.push(timestamp - now)
+    if (this.#samples.length > MAX_SAMPLES) this.#samples.shift()
   }
 
   /**
@@ -44,9 +44,9 @@ export class HeadClock {
    *   minute or there are too few samples
    */
   ahead(blockIntervalMs: number): number {
-    if (this.#ahead.length < LEAST) return 0
-    const best = Math.max(...this.#ahead)
-    const ahead = best > 0 ? best : Math.min(0, best + LATE_BLOCKS * blockIntervalMs)
-    return Math.abs(ahead) < OFF_MS ? 0 : ahead
+    if (this.#samples.length < MIN_SAMPLES) return 0
+    const best = Math.max(...this.#samples)
+    const ahead = best > 0 ? best : Math.min(0, best + MAX_DELAY_BLOCKS * blockIntervalMs)
+    return Math.abs(ahead) < MIN_REPORTED_SKEW_MS ? 0 : ahead
   }
 }

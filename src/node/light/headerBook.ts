@@ -6,7 +6,7 @@
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'
 import { MAX_DESCENDANTS, StateHeader } from '../../core/light/schema'
 import { equalSets, genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, makeStateHeader } from '../../core/light/stateHeader'
-import type { Inspected, LightNetwork, TrustedState } from '../../core/light/stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { HeaderQuery } from '../../core/light/headerSync'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/codec'
@@ -18,28 +18,28 @@ import type { StoredStateHeader } from '../ports'
  * Maximum number of headers in memory. Above this, a header is dropped if its neighbours link
  * without it.
  */
-const MAX_KEPT_HEADERS = 512
+const MAX_RETAINED_HEADERS = 512
 
 /**
  * A final block and its state header, which holds the finalising certificate and any block headers
  * in between.
  */
-export interface Shown {
+export interface ProvableState {
   entry: BlockEntry
   header: StateHeader
 }
 
-export class HeaderBook {
+export class StateHeaderIndex {
   readonly #network: LightNetwork
   readonly #genesis: Genesis
   /**
    * In ascending order. Each header links to the previous one, and the first links to genesis or to
    * the state this node started from.
    */
-  #kept: Inspected[] = []
+  #retained: InspectedHeader[] = []
   #newest: { entry: BlockEntry; certificate: Certificate; descendants: BlockEntry[] } | null = null
-  #shown: Shown | null = null
-  #trusted: TrustedState | null = null
+  #provable: ProvableState | null = null
+  #genesisTrust: TrustedState | null = null
   /** The newest final block that `note` has seen. */
   #previous: BlockEntry
   /** A recovery checkpoint that was finalised since the last retained header. */
@@ -52,8 +52,8 @@ export class HeaderBook {
   }
 
   /** The retained headers, in ascending order. */
-  get kept(): readonly StateHeader[] {
-    return this.#kept.map(({ header }) => header)
+  get retained(): readonly StateHeader[] {
+    return this.#retained.map(({ header }) => header)
   }
 
   /**
@@ -75,10 +75,10 @@ export class HeaderBook {
     // is served instead, with the same certificate.
     const atEnd = isLastOfEpoch(last.height, this.#genesis.epochLength)
     this.#newest = atEnd ? { entry: parent, certificate, descendants: [last] } : { entry: last, certificate, descendants: [] }
-    this.#shown = null
+    this.#provable = null
     const before = this.#base().height
-    if (this.#changed(this.#newest.entry)) this.#keep(previous, finals, certificate)
-    return this.#kept.filter(({ state }) => state.height > before).map(stored)
+    if (this.#hasNewSets(this.#newest.entry)) this.#retainNewest(previous, finals, certificate)
+    return this.#retained.filter(({ state }) => state.height > before).map(toStoredHeader)
   }
 
   /**
@@ -101,7 +101,7 @@ export class HeaderBook {
     this.#previous = entry
     this.#anchor = null
     this.#newest = null
-    this.#shown = null
+    this.#provable = null
     for (const step of steps) {
       const inspected = inspectStateHeader(this.#network, step)
       if (inspected.ok) this.#append(inspected.value)
@@ -112,7 +112,7 @@ export class HeaderBook {
    * Returns true if the block's state has a validator set that differs from what the newest
    * retained header implies.
    */
-  #changed({ state }: BlockEntry): boolean {
+  #hasNewSets({ state }: BlockEntry): boolean {
     if (state === null) return false
     if (this.#anchor !== null) return true
     const known = this.#base().sets
@@ -120,14 +120,14 @@ export class HeaderBook {
   }
 
   #base(): TrustedState {
-    return this.#kept.at(-1)?.state ?? (this.#trusted ??= genesisTrust(this.#genesis))
+    return this.#retained.at(-1)?.state ?? (this.#genesisTrust ??= genesisTrust(this.#genesis))
   }
 
-  #keep(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
+  #retainNewest(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
     const { entry, descendants } = this.#newest!
     const inspected = this.#make(entry, certificate, descendants)
     if (inspected === null) return
-    if (!linkStateHeader(this.#base(), inspected).ok) this.#keepBetween(previous, finals, certificate)
+    if (!linkStateHeader(this.#base(), inspected).ok) this.#retainEpochEnd(previous, finals, certificate)
     this.#append(inspected)
     if (inspected.anchor !== null) this.#anchor = null
   }
@@ -136,31 +136,31 @@ export class HeaderBook {
    * Retains a header for the previous final block. As the last block of an epoch it could not be
    * proved alone, but its descendants' certificate now proves it.
    */
-  #keepBetween(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
+  #retainEpochEnd(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
     if (finals.length > MAX_DESCENDANTS || previous.state === null || previous.height === 0) return
     const between = this.#make(previous, certificate, [...finals])
     if (between !== null && between.state.height > this.#base().height) this.#append(between)
   }
 
-  #append(inspected: Inspected): void {
+  #append(inspected: InspectedHeader): void {
     if (inspected.state.height <= this.#base().height) return
-    this.#kept.push(inspected)
-    if (this.#kept.length > MAX_KEPT_HEADERS) this.#thin()
+    this.#retained.push(inspected)
+    if (this.#retained.length > MAX_RETAINED_HEADERS) this.#thin()
   }
 
   /** Drops every header whose neighbours link to each other without it. */
   #thin(): void {
-    const thinned: Inspected[] = []
-    this.#kept.forEach((header, i) => {
+    const thinned: InspectedHeader[] = []
+    this.#retained.forEach((header, i) => {
       const before = thinned.at(-1)
-      const after = this.#kept[i + 1]
+      const after = this.#retained[i + 1]
       if (before !== undefined && after !== undefined && linkStateHeader(before.state, after).ok) return
       thinned.push(header)
     })
-    this.#kept = thinned.slice(-MAX_KEPT_HEADERS)
+    this.#retained = thinned.slice(-MAX_RETAINED_HEADERS)
   }
 
-  #make(entry: BlockEntry, certificate: Certificate, descendants: readonly BlockEntry[]): Inspected | null {
+  #make(entry: BlockEntry, certificate: Certificate, descendants: readonly BlockEntry[]): InspectedHeader | null {
     if (entry.state === null || entry.height === 0) return null
     const anchor = this.#anchor
     const headers = descendants.map(({ header }) => header)
@@ -171,11 +171,11 @@ export class HeaderBook {
   }
 
   /** Returns the newest state that can be proved, with its block. */
-  newest(): Shown | null {
-    if (this.#shown !== null || this.#newest === null) return this.#shown
+  newest(): ProvableState | null {
+    if (this.#provable !== null || this.#newest === null) return this.#provable
     const { entry, certificate, descendants } = this.#newest
     const made = this.#make(entry, certificate, descendants)
-    return made === null ? null : (this.#shown = { entry, header: made.header })
+    return made === null ? null : (this.#provable = { entry, header: made.header })
   }
 
   /**
@@ -193,9 +193,9 @@ export class HeaderBook {
   find({ above, height }: HeaderQuery): StateHeader | null {
     const newest = this.newest()
     if (newest !== null && newest.header.header.height <= height) return newest.header.header.height > above ? newest.header : null
-    const later = this.#kept.filter(({ state }) => state.height > above)
-    const kept = later.filter(({ state }) => state.height <= height).at(-1) ?? later[0]
-    return kept?.header ?? (newest !== null && newest.header.header.height > above ? newest.header : null)
+    const later = this.#retained.filter(({ state }) => state.height > above)
+    const match = later.filter(({ state }) => state.height <= height).at(-1) ?? later[0]
+    return match?.header ?? (newest !== null && newest.header.header.height > above ? newest.header : null)
   }
 }
 
@@ -203,6 +203,6 @@ export class HeaderBook {
  * Uses the height as the `epoch` key. The store retains only the first header per key, but every
  * header here is needed, and a recovery checkpoint can put two in one epoch.
  */
-function stored({ header, state }: Inspected): StoredStateHeader {
+function toStoredHeader({ header, state }: InspectedHeader): StoredStateHeader {
   return { height: state.height, epoch: state.height, bytes: encode(StateHeader, header) }
 }

@@ -5,8 +5,8 @@ import { genesisTrust } from '../../core/light/stateHeader'
 import { createLightChain } from '../../core/testing/lightChain'
 import { MemoryStore } from '../../platform/memoryStore'
 import { EMPTY_BATCH } from '../ports'
-import { keptHeaders, storedSteps } from './keptHeaders'
-import { Trail } from './trail'
+import { readStoredHeaders, toStoredHeaders } from './keptHeaders'
+import { HeaderChain } from './trail'
 
 const CHANGES = 10
 
@@ -17,17 +17,17 @@ describe('the stored header chain', () => {
   ])('restores the newest head across ten validator set changes when written %s', async (_, isWritten) => {
     const chain = createLightChain({ founders: 30, blocks: 1001, changes: CHANGES, replaced: 3 })
     const store = new MemoryStore()
-    const trail = new Trail(chain.network, genesisTrust(chain.genesis))
+    const headerChain = new HeaderChain(chain.network, genesisTrust(chain.genesis))
     for (const [i, header] of chain.headers.entries()) {
-      expect(trail.take(header)).toEqual({ ok: true, value: true })
-      if (isWritten(i)) await store.commit({ ...EMPTY_BATCH, stateHeaders: storedSteps(trail.steps) })
+      expect(headerChain.take(header)).toEqual({ ok: true, value: true })
+      if (isWritten(i)) await store.commit({ ...EMPTY_BATCH, stateHeaders: toStoredHeaders(headerChain.steps) })
     }
-    const again = new Trail(chain.network, genesisTrust(chain.genesis))
-    for (const bytes of await keptHeaders(store)) {
-      const kept = decode(StateHeader, bytes)
-      if (kept.ok) again.take(kept.value)
+    const restored = new HeaderChain(chain.network, genesisTrust(chain.genesis))
+    for (const bytes of await readStoredHeaders(store)) {
+      const decoded = decode(StateHeader, bytes)
+      if (decoded.ok) restored.take(decoded.value)
     }
-    expect(again.head.height).toBe(trail.head.height)
-    expect((await keptHeaders(store)).length).toBeLessThanOrEqual(2 * chain.headers.length)
+    expect(restored.head.height).toBe(headerChain.head.height)
+    expect((await readStoredHeaders(store)).length).toBeLessThanOrEqual(2 * chain.headers.length)
   })
 })

@@ -4,7 +4,7 @@ import { StateHeader } from '../../core/light/schema'
 import type { NodeStore, StoredStateHeader } from '../ports'
 
 /** The number of headers per store read. */
-const PAGE = 64
+const HEADERS_PER_READ = 64
 /**
  * Maximum number of headers read at start-up, about a month of validator set changes in a busy
  * room.
@@ -17,7 +17,7 @@ const MAX_READ_HEADERS = 4096
  * while successive heads after the same header share one.
  * @param steps headers that each link to the previous one
  */
-export function storedSteps(steps: readonly StateHeader[]): StoredStateHeader[] {
+export function toStoredHeaders(steps: readonly StateHeader[]): StoredStateHeader[] {
   return steps.map((step, i) => {
     const { height } = step.header
     const isHead = i === steps.length - 1
@@ -26,10 +26,10 @@ export function storedSteps(steps: readonly StateHeader[]): StoredStateHeader[] 
 }
 
 /** @returns the encoded headers in ascending order */
-export async function keptHeaders(store: Pick<NodeStore, 'stateHeaders'>): Promise<Uint8Array[]> {
+export async function readStoredHeaders(store: Pick<NodeStore, 'stateHeaders'>): Promise<Uint8Array[]> {
   const found: Uint8Array[] = []
   for (let from = 0; found.length < MAX_READ_HEADERS;) {
-    const page = await store.stateHeaders(from, PAGE)
+    const page = await store.stateHeaders(from, HEADERS_PER_READ)
     found.push(...page.map(({ bytes }) => bytes))
     const last = page.at(-1)
     if (last === undefined) break

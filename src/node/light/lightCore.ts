@@ -11,7 +11,7 @@ import { equalBytes } from '../../core/bytes'
 import { verifyZip215 } from '../../core/crypto/ed25519'
 import type { SignatureCheck, Signer } from '../../core/crypto/ed25519'
 import { ECVRF } from '../../core/crypto/vrfScheme'
-import { FAMILIES, familiesOf } from '../../core/families/registry'
+import { FAMILIES, createFamilyResolver } from '../../core/families/registry'
 import type { StateHeader } from '../../core/light/schema'
 import type { Checkpoint, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import { AGENTS_PATH } from '../../core/proof/prove'
@@ -24,13 +24,13 @@ import type { RequestName } from '../messages'
 import type { PeerBook } from '../peers/peerBook'
 import type { PeerId } from '../ports'
 import { Account } from './account'
-import { Belief } from './belief'
-import { HeadClock } from './headClock'
-import { LightDesk } from './lightDesk'
-import { LookUps } from './lookUps'
+import { TrustTracker } from './belief'
+import { ClockSkewEstimator } from './headClock'
+import { LightContext } from './lightDesk'
+import { LookupQueue } from './lookUps'
 import { RecentBlocks } from './recentBlocks'
 import type { LightEffect, LightInput } from './messages'
-import { Silence } from './silence'
+import { StallDetector } from './silence'
 
 /** The state path of the active configuration. */
 const CONFIG_PATH = ['blocks', 'config', 'active']
@@ -48,7 +48,7 @@ const AUTHORITY_INTERVALS = 8
  * Maximum time between polls for the newest head, however slow the room is. A light node is not
  * notified of new blocks or of a changed block interval.
  */
-const LONGEST_WAIT_MS = 60_000
+const MAX_POLL_INTERVAL_MS = 60_000
 /** The delay before polling again after a failure, or when no peer is available. */
 const RETRY_MS = 1000
 
@@ -72,56 +72,56 @@ export interface LightOptions {
 }
 
 export class LightCore {
-  readonly #desk: LightDesk
+  readonly #context: LightContext
   /** The trusted state, its root of trust and any conflicting evidence. */
-  readonly belief: Belief
-  readonly #lookUps: LookUps
+  readonly trust: TrustTracker
+  readonly #lookups: LookupQueue
   /** This node's own agent and its transactions. */
   readonly account: Account
   /** Recent social activity, which is fetched only while the UI shows it. */
   readonly recent: RecentBlocks
-  readonly #clock = new HeadClock()
-  readonly #silence = new Silence()
+  readonly #clockSkew = new ClockSkewEstimator()
+  readonly #stallDetector = new StallDetector()
   #registry: { records: readonly AgentRecord[]; height: number } | null = null
   #config: ChainConfig | null = null
   #pollAt = 0
   /** Counts polls, so that peers without a completed hello are greeted again in rotation. */
-  #greeted = 0
+  #greetCounter = 0
   #registryAt = 0
   #pollsSinceAuthority = 0
   /** True once a peer has reported that the registry is too large for one proof. */
   #registryTooLarge = false
 
   constructor({ genesis, signer, name, checkpoint, steps = [], verify = verifyZip215 }: LightOptions) {
-    this.#desk = new LightDesk(genesis, signer)
-    this.belief = new Belief(this.#desk, checkpoint ?? null, steps)
-    const rules = { genesis, networkId: this.network.networkId, familyOf: familiesOf(genesis), vrf: ECVRF }
-    this.#lookUps = new LookUps(this.#desk, this.belief, rules, verify)
-    this.account = new Account(this.#desk, name)
-    this.recent = new RecentBlocks(this.#desk)
+    this.#context = new LightContext(genesis, signer)
+    this.trust = new TrustTracker(this.#context, checkpoint ?? null, steps)
+    const rules = { genesis, networkId: this.network.networkId, familyOf: createFamilyResolver(genesis), vrf: ECVRF }
+    this.#lookups = new LookupQueue(this.#context, this.trust, rules, verify)
+    this.account = new Account(this.#context, name)
+    this.recent = new RecentBlocks(this.#context)
   }
 
   // -------------------------------------------------------------------------------------- getters
 
   get genesis(): Genesis {
-    return this.#desk.genesis
+    return this.#context.genesis
   }
 
   get network(): LightNetwork {
-    return this.#desk.network
+    return this.#context.network
   }
 
   get publicKey(): Uint8Array {
-    return this.#desk.signer.publicKey
+    return this.#context.signer.publicKey
   }
 
   get peers(): PeerBook {
-    return this.#desk.peers
+    return this.#context.peers
   }
 
   /** The newest trusted final state. */
   get head(): TrustedState {
-    return this.belief.trail.head
+    return this.trust.headerChain.head
   }
 
   /**
@@ -145,13 +145,13 @@ export class LightCore {
     return this.#config ?? this.genesis.config
   }
 
-  get #waitMs(): number {
-    return Math.min(this.config.blockIntervalMs, LONGEST_WAIT_MS)
+  get #pollIntervalMs(): number {
+    return Math.min(this.config.blockIntervalMs, MAX_POLL_INTERVAL_MS)
   }
 
   /** The room's time minus the device's time in ms, as in `Status`. */
   get roomAheadMs(): number {
-    return this.#clock.ahead(this.config.blockIntervalMs)
+    return this.#clockSkew.ahead(this.config.blockIntervalMs)
   }
 
   /**
@@ -160,22 +160,22 @@ export class LightCore {
    */
   get stalledSince(): number | null {
     const { config, genesis } = this
-    const patienceSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).patienceSlots ?? 0
-    return this.belief.fork === null && this.#silence.isLong(config, patienceSlots) ? this.head.timestamp - this.roomAheadMs : null
+    const extraSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).graceSlots ?? 0
+    return this.trust.fork === null && this.#stallDetector.isStalled(config, extraSlots) ? this.head.timestamp - this.roomAheadMs : null
   }
 
   // ------------------------------------------------------------------------------------- handling
 
   handle(input: LightInput, now: number): LightEffect[] {
-    this.#take(input, now)
-    this.#clock.note(this.head, now, this.config.blockIntervalMs)
-    this.#silence.note(this.head.height, now, this.config.blockIntervalMs)
+    this.#dispatch(input, now)
+    this.#clockSkew.note(this.head, now, this.config.blockIntervalMs)
+    this.#stallDetector.note(this.head.height, now, this.config.blockIntervalMs)
     this.#upkeep(now)
-    return this.#desk.takeEffects()
+    return this.#context.takeEffects()
   }
 
-  #take(input: LightInput, now: number): void {
-    const desk = this.#desk
+  #dispatch(input: LightInput, now: number): void {
+    const context = this.#context
     switch (input.type) {
       case 'tick':
         return
@@ -188,29 +188,29 @@ export class LightCore {
       case 'reply':
         return this.#takeReply(input, now)
       case 'submit':
-        return desk.effect({ type: 'submitted', id: input.id, result: this.account.submit(input.intent, now) })
+        return context.effect({ type: 'submitted', id: input.id, result: this.account.submit(input.intent, now) })
       case 'lookUp': {
         const subject = parseSubject(input.subject)
-        const done: LookedUpDone = result => desk.effect({ type: 'lookedUp', id: input.id, result })
-        return subject.ok ? this.#lookUps.begin({ subject: subject.value, done }, now) : done(subject)
+        const done: LookupCallback = result => context.effect({ type: 'lookedUp', id: input.id, result })
+        return subject.ok ? this.#lookups.start({ subject: subject.value, done }, now) : done(subject)
       }
       case 'watch':
         this.recent.isWatched = input.on
         this.#pollAt = Math.min(this.#pollAt, now)
         return
       case 'checkBlock':
-        return this.#lookUps.begin({ block: input.block, done: (result: BlockChecked) => desk.effect({ type: 'blockChecked', id: input.id, result }) }, now)
+        return this.#lookups.start({ block: input.block, done: (result: BlockChecked) => context.effect({ type: 'blockChecked', id: input.id, result }) }, now)
     }
   }
 
   #hello() {
-    const nothing = { height: 0, finalHeight: 0, finalHash: new Uint8Array(32) }
-    return { protocolMajor: PROTOCOL_MAJOR, role: ROLE_LIGHT, networkId: this.network.networkId, publicKey: this.publicKey, ...nothing }
+    const emptyChain = { height: 0, finalHeight: 0, finalHash: new Uint8Array(32) }
+    return { protocolMajor: PROTOCOL_MAJOR, role: ROLE_LIGHT, networkId: this.network.networkId, publicKey: this.publicKey, ...emptyChain }
   }
 
   #greet(peer: PeerId): void {
-    if (this.#desk.inFlight('helloRequest', peer)) return
-    this.#desk.ask(peer, 'helloRequest', this.#hello(), answer => {
+    if (this.#context.inFlight('helloRequest', peer)) return
+    this.#context.ask(peer, 'helloRequest', this.#hello(), answer => {
       if (!answer.ok || answer.value.protocolMajor !== PROTOCOL_MAJOR || !equalBytes(answer.value.networkId, this.network.networkId)) return
       this.peers.noteHello(peer, answer.value, this.head.height)
       this.#pollAt = 0
@@ -218,34 +218,34 @@ export class LightCore {
   }
 
   #answer(id: number, message: MessageOf<RequestName>): void {
-    if (message.kind === 'helloRequest') this.#desk.effect({ type: 'reply', id, message: { kind: 'helloReply', value: this.#hello() } })
+    if (message.kind === 'helloRequest') this.#context.effect({ type: 'reply', id, message: { kind: 'helloReply', value: this.#hello() } })
     else if (message.kind === 'genesisRequest' && equalBytes(message.value.networkId, this.network.networkId))
-      this.#desk.effect({ type: 'reply', id, message: { kind: 'genesisReply', value: { genesis: [this.genesis] } } })
-    else this.#desk.effect({ type: 'refuse', id })
+      this.#context.effect({ type: 'reply', id, message: { kind: 'genesisReply', value: { genesis: [this.genesis] } } })
+    else this.#context.effect({ type: 'refuse', id })
   }
 
   #takeReply({ id, result }: Extract<LightInput, { type: 'reply' }>, now: number): void {
-    const question = this.#desk.answered(id)
-    if (question === undefined) return
-    if (result.ok) this.peers.noteSuccess(question.to)
+    const request = this.#context.takeRequest(id)
+    if (request === undefined) return
+    if (result.ok) this.peers.noteSuccess(request.to)
     else {
-      if (result.code === 'bad-reply') this.#desk.accuse(question.to, result.detail)
-      else this.peers.noteFailure(question.to)
+      if (result.code === 'bad-reply') this.#context.reportInvalidReply(request.to, result.detail)
+      else this.peers.noteFailure(request.to)
       this.#pollAt = Math.max(this.#pollAt, now + RETRY_MS)
     }
-    question.take(result.ok ? { ok: true, value: result.value.value } : result)
+    request.take(result.ok ? { ok: true, value: result.value.value } : result)
   }
 
   // --------------------------------------------------------------------------------------- upkeep
 
   #upkeep(now: number): void {
     // Later requests may depend on a header that is still in flight, so they wait for it.
-    const isFree = !this.belief.isAsking
-    if (isFree && this.belief.fork === null) this.#poll(now)
-    this.account.keepMembership(now)
+    const isIdle = !this.trust.isSyncing
+    if (isIdle && this.trust.fork === null) this.#poll(now)
+    this.account.maintainMembership(now)
     const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)
-    const waits = this.#lookUps.pursue(now, isFree && this.belief.begun)
-    this.#desk.effect({ type: 'wake', at: Math.min(Math.max(this.#pollAt, now + 1), resubmitAt, waits ? now + RETRY_MS : Infinity) })
+    const hasWaiting = this.#lookups.dispatch(now, isIdle && this.trust.isBootstrapped)
+    this.#context.effect({ type: 'wake', at: Math.min(Math.max(this.#pollAt, now + 1), resubmitAt, hasWaiting ? now + RETRY_MS : Infinity) })
   }
 
   /**
@@ -255,50 +255,50 @@ export class LightCore {
   #poll(now: number): void {
     if (now < this.#pollAt) return
     const peer = this.#nextSource()
-    this.#pollAt = now + (peer === null ? RETRY_MS : this.#waitMs)
+    this.#pollAt = now + (peer === null ? RETRY_MS : this.#pollIntervalMs)
     // Greet again, because a hello may have been lost or dropped at the request limit.
-    const strangers = this.peers.strangers()
-    const turn = this.#greeted++ % Math.max(1, strangers.length)
-    for (const stranger of peer === null ? strangers : strangers.slice(turn, turn + 1)) this.#greet(stranger)
+    const strangers = this.peers.unidentifiedPeers()
+    const index = this.#greetCounter++ % Math.max(1, strangers.length)
+    for (const stranger of peer === null ? strangers : strangers.slice(index, index + 1)) this.#greet(stranger)
     if (peer === null) return
-    if (!this.belief.begun || !this.belief.isCurrent) return this.belief.seek(peer)
-    this.account.askOutcome(peer)
-    this.recent.follow(peer, this.head)
-    if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null)) return this.#lookAround(now, peer)
+    if (!this.trust.isBootstrapped || !this.trust.isCurrent) return this.trust.advance(peer)
+    this.account.requestOutcomes(peer)
+    this.recent.fetchNext(peer, this.head)
+    if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null)) return this.#refreshRegistry(now, peer)
     // An unregistered agent gets no proof that would carry the newest header, so request the header
     // directly.
-    if (this.own?.record == null) this.belief.seek(peer)
-    const done: LookedUpDone = found => {
+    if (this.own?.record == null) this.trust.advance(peer)
+    const done: LookupCallback = found => {
       if (found.ok) this.account.note(found.value.value as AgentRecord, found.value)
-      else if (found.code === 'unknown-agent') this.account.noteNobody()
+      else if (found.code === 'unknown-agent') this.account.noteUnregistered()
     }
-    this.#lookUps.begin({ subject: { kind: 'agent', key: this.publicKey }, done }, now, peer)
+    this.#lookups.start({ subject: { kind: 'agent', key: this.publicKey }, done }, now, peer)
   }
 
   #nextSource(): PeerId | null {
-    const { authority } = this.#desk
-    const isDue = authority !== null && !this.belief.isParted && ++this.#pollsSinceAuthority > AUTHORITY_INTERVALS
-    const peer = isDue ? authority : this.#desk.nextFull()
+    const { authority } = this.#context
+    const isDue = authority !== null && !this.trust.hasDiverged && ++this.#pollsSinceAuthority > AUTHORITY_INTERVALS
+    const peer = isDue ? authority : this.#context.nextFullPeer()
     if (peer === authority) this.#pollsSinceAuthority = 0
     return peer
   }
 
-  #lookAround(now: number, peer: PeerId): void {
-    this.#registryAt = now + REGISTRY_INTERVALS * this.#waitMs
-    const takeConfig: LookedUpDone = found => {
+  #refreshRegistry(now: number, peer: PeerId): void {
+    this.#registryAt = now + REGISTRY_INTERVALS * this.#pollIntervalMs
+    const takeConfig: LookupCallback = found => {
       if (found.ok) this.#config = found.value.value as ChainConfig
     }
-    const takeRegistry: LookedUpDone = found => {
+    const takeRegistry: LookupCallback = found => {
       if (!found.ok) return void (this.#registryTooLarge ||= found.code === 'too-large')
       const records = found.value.value as AgentRecord[]
       this.#registry = { records, height: found.value.height }
       // The whole registry also proves that an agent is absent.
       this.account.note(records.find(({ publicKey }) => equalBytes(publicKey, this.publicKey)) ?? null, found.value)
     }
-    this.#lookUps.begin({ subject: { kind: 'state', path: CONFIG_PATH }, done: takeConfig }, now, peer)
-    this.#lookUps.begin({ subject: { kind: 'state', path: AGENTS_PATH }, done: takeRegistry }, now, peer)
+    this.#lookups.start({ subject: { kind: 'state', path: CONFIG_PATH }, done: takeConfig }, now, peer)
+    this.#lookups.start({ subject: { kind: 'state', path: AGENTS_PATH }, done: takeRegistry }, now, peer)
   }
 }
 
 type BlockChecked = Extract<LightEffect, { type: 'blockChecked' }>['result']
-type LookedUpDone = (found: Extract<LightEffect, { type: 'lookedUp' }>['result']) => void
+type LookupCallback = (found: Extract<LightEffect, { type: 'lookedUp' }>['result']) => void

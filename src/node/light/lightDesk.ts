@@ -1,5 +1,5 @@
 /** The context shared by the parts of a light node: its key, its peers and its queue of effects. */
-import { hexOf } from '../../core/bytes'
+import { cachedHex } from '../../core/bytes'
 import { lightNetwork } from '../../core/light/stateHeader'
 import type { LightNetwork } from '../../core/light/stateHeader'
 import type { Signer } from '../../core/crypto/ed25519'
@@ -8,18 +8,18 @@ import type { Genesis } from '../../core/schema'
 import type { MessageOf } from '../../core/wire'
 import type { ReplyName, ReplyTo, RequestName, SharedEffect } from '../messages'
 import { Outbox } from '../outbox'
-import type { Asked } from '../outbox'
+import type { SentRequest } from '../outbox'
 import { historiesCanConflict } from '../peers/conflicts'
 import { PeerBook } from '../peers/peerBook'
 import type { PeerId } from '../ports'
 import type { LightEffect, LightEvent } from './messages'
 
 /** A request in flight. `take` is called with the reply or the failure. */
-interface Question extends Asked {
+interface PendingRequest extends SentRequest {
   take(answer: Result<MessageOf<ReplyName>['value']>): void
 }
 
-export class LightDesk extends Outbox<Exclude<LightEffect, SharedEffect>, Question> {
+export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, PendingRequest> {
   readonly network: LightNetwork
   readonly peers = new PeerBook()
 
@@ -41,11 +41,11 @@ export class LightDesk extends Outbox<Exclude<LightEffect, SharedEffect>, Questi
    */
   ask<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value'], take: (answer: Result<MessageOf<ReplyTo<N>>['value']>) => void): boolean {
     // The cast is safe because inbound verification rejects a reply of the wrong kind.
-    return this.send({ name, to, take: take as Question['take'] }, value) !== null
+    return this.send({ name, to, take: take as PendingRequest['take'] }, value) !== null
   }
 
   /** Penalises a peer whose reply failed verification. */
-  accuse(peer: PeerId, code: string): void {
+  reportInvalidReply(peer: PeerId, code: string): void {
     this.peers.noteClaim(peer, false)
     this.peers.noteFailure(peer)
     this.penalise(peer, code)
@@ -55,21 +55,21 @@ export class LightDesk extends Outbox<Exclude<LightEffect, SharedEffect>, Questi
    * Handles a reply that does not match the trusted chain. The peer is penalised only if histories
    * cannot conflict, because otherwise it may be honest.
    */
-  doubt(peer: PeerId, code: string): void {
+  reportMismatch(peer: PeerId, code: string): void {
     if (historiesCanConflict(this.genesis)) this.peers.noteFailure(peer)
-    else this.accuse(peer, code)
+    else this.reportInvalidReply(peer, code)
   }
 
   /** The connected peer that is the room's authority, or null. */
   get authority(): PeerId | null {
-    return this.network.authority === null ? null : this.peers.linkTo(hexOf(this.network.authority))
+    return this.network.authority === null ? null : this.peers.linkTo(cachedHex(this.network.authority))
   }
 
   /**
    * Returns the next full node in rotation, preferring peers that share this node's history, or
    * null if there is none.
    */
-  nextFull(): PeerId | null {
+  nextFullPeer(): PeerId | null {
     const all = this.peers.all()
     const greeted = all.filter(({ light, publicKey }) => !light && publicKey !== null)
     const agreeing = greeted.filter(({ conflicts }) => !conflicts)

@@ -5,31 +5,31 @@ import { createSyncVerifier } from '../../core/crypto/verifier'
 import { HeaderSync } from '../../core/light/headerSync'
 import { genesisTrust, lightNetwork, verifyStateHeader } from '../../core/light/stateHeader'
 import { checkProof } from '../../core/proof/check'
-import { proofFile } from '../../core/proof/file'
+import { buildProofFile } from '../../core/proof/file'
 import { openProof } from '../../core/proof/verify'
 import type { Genesis } from '../../core/schema'
 import { signerAt } from '../../core/testing/network'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { NodeCore } from '../nodeCore'
-import { NodeTable } from '../testing/table'
+import { TestCluster } from '../testing/table'
 import { proofOf, proofReply } from './proofService'
 import { transferOf } from '../wishes/payloads'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-function tableOf(founders: number, guests: string[], parameters: Partial<Genesis>): NodeTable {
-  return new NodeTable({ verify: check => verifier.verify(check), founders, guests, parameters })
+function createCluster(founders: number, guests: string[], parameters: Partial<Genesis>): TestCluster {
+  return new TestCluster({ verify: check => verifier.verify(check), founders, guests, parameters })
 }
 
 /**
  * Syncs a light client from genesis against one full node.
  * @returns the trusted state it reaches and the headers that lead there
  */
-function follow(core: NodeCore) {
+function syncFromGenesis(core: NodeCore) {
   const network = lightNetwork(core.genesis)
   const sync = new HeaderSync(network, genesisTrust(core.genesis))
-  for (let query = sync.wants; query !== null; query = sync.wants) {
-    const taken = sync.take(core.light.stateHeader(query)[0] ?? null)
+  for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
+    const taken = sync.handleAnswer(core.light.stateHeader(query)[0] ?? null)
     if (!taken.ok) throw new Error(`${taken.code}: ${taken.detail}`)
   }
   let trusted = genesisTrust(core.genesis)
@@ -43,16 +43,16 @@ function follow(core: NodeCore) {
 
 describe('state headers served by a full node', () => {
   it('always lead from genesis to the newest final state while validators join and leave', { tags: 'slow' }, () => {
-    const table = tableOf(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], { minCommittee: 2, heartbeatTtl: 8, epochLength: 3, lookahead: 2 })
+    const cluster = createCluster(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], { minCommittee: 2, heartbeatTtl: 8, epochLength: 3, lookahead: 2 })
     const changes = new Set<string>()
     for (let second = 0; second < 150; second += 3) {
-      table.run(3000)
+      cluster.run(3000)
       // The founder sends no heartbeats and drops out, so no member of the first validator set
       // remains.
-      for (const core of [table.cores[0]!, table.cores[3]!]) {
+      for (const core of [cluster.cores[0]!, cluster.cores[3]!]) {
         const { height } = core.tree.final
         if (height === 0) continue
-        const { trusted } = follow(core)
+        const { trusted } = syncFromGenesis(core)
         expect(trusted.height).toBeGreaterThanOrEqual(height - 1)
         const own = core.tree.at(trusted.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
         expect(toHex(trusted.hash)).toBe(own.hash)
@@ -61,35 +61,35 @@ describe('state headers served by a full node', () => {
       }
     }
     expect(changes.size).toBeGreaterThanOrEqual(3)
-    expect(table.cores[0]!.tree.final.height).toBeGreaterThan(40)
-    expect(table.cores[1]!.light.headers.kept.length).toBeGreaterThanOrEqual(2)
+    expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(40)
+    expect(cluster.cores[1]!.light.headers.retained.length).toBeGreaterThanOrEqual(2)
   })
 
   it('include the stored final block after a restart, before any new block is finalised', () => {
-    const table = tableOf(4, [], { minCommittee: 1, heartbeatTtl: 100_000 })
-    table.run(13_500)
-    const before = table.cores[0]!.tree.final
-    table.open(0, table.disks[0]!.load())
-    const core = table.cores[0]!
+    const cluster = createCluster(4, [], { minCommittee: 1, heartbeatTtl: 100_000 })
+    cluster.run(13_500)
+    const before = cluster.cores[0]!.tree.final
+    cluster.open(0, cluster.stores[0]!.load())
+    const core = cluster.cores[0]!
     expect(core.tree.final.hash).toBe(before.hash)
-    if (before.height % core.genesis.epochLength !== 0) expect(follow(core).trusted.height).toBe(before.height)
-    table.run(8000)
-    expect(follow(core).trusted.height).toBeGreaterThan(before.height)
+    if (before.height % core.genesis.epochLength !== 0) expect(syncFromGenesis(core).trusted.height).toBe(before.height)
+    cluster.run(8000)
+    expect(syncFromGenesis(core).trusted.height).toBeGreaterThan(before.height)
   })
 
   it('link across a recovery checkpoint only if they include the authority\'s transaction', () => {
-    const table = tableOf(4, [], { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey })
-    table.run(9000)
+    const cluster = createCluster(4, [], { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey })
+    cluster.run(9000)
     // Three of the four validators go offline permanently.
-    for (const gone of [1, 2, 3]) table.cut(gone)
-    table.run(60_000)
-    const stuck = table.cores[0]!.tree.final.height
-    expect(follow(table.cores[0]!).trusted.height).toBeLessThanOrEqual(stuck)
-    table.submit(0, { kind: 'reanchor' })
-    table.run(40_000)
-    const core = table.cores[0]!
-    expect(core.tree.final.height).toBeGreaterThan(stuck)
-    const { trusted, steps } = follow(core)
+    for (const validator of [1, 2, 3]) cluster.kill(validator)
+    cluster.run(60_000)
+    const stalledHeight = cluster.cores[0]!.tree.final.height
+    expect(syncFromGenesis(cluster.cores[0]!).trusted.height).toBeLessThanOrEqual(stalledHeight)
+    cluster.submit(0, { kind: 'reanchor' })
+    cluster.run(40_000)
+    const core = cluster.cores[0]!
+    expect(core.tree.final.height).toBeGreaterThan(stalledHeight)
+    const { trusted, steps } = syncFromGenesis(core)
     expect(trusted.height).toBeGreaterThanOrEqual(core.tree.final.height - 1)
     expect(trusted.sets[0]!.weights.size).toBe(1)
     const anchored = steps.findIndex(({ anchor }) => anchor.length === 1)
@@ -108,23 +108,23 @@ describe('state headers served by a full node', () => {
 })
 
 describe('proofs served by a full node', () => {
-  const table = tableOf(4, ['Ada'], { minCommittee: 1, heartbeatTtl: 100_000 })
-  table.run(9000)
-  table.submit(1, transferOf(signerAt(2).publicKey, 5n, 1n))
-  table.run(12_000)
-  const core = table.cores[0]!
+  const cluster = createCluster(4, ['Ada'], { minCommittee: 1, heartbeatTtl: 100_000 })
+  cluster.run(9000)
+  cluster.submit(1, transferOf(signerAt(2).publicKey, 5n, 1n))
+  cluster.run(12_000)
+  const core = cluster.cores[0]!
 
   it('prove every agent\'s record and form a proof file that links back to genesis', () => {
-    const { steps } = follow(core)
+    const { steps } = syncFromGenesis(core)
     for (const { publicKey } of core.tree.final.state!.agents()) {
       const subject = { kind: 'agent', key: publicKey } as const
       const proof = proofOf(core, `agent/${toHex(publicKey)}`)
       if (!proof.ok) throw new Error(proof.code)
       const opened = openProof(lightNetwork(core.genesis), subject, proof.value)
       if (!opened.ok) throw new Error(opened.code)
-      const at = core.tree.at(opened.value.shown.state.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
+      const at = core.tree.at(opened.value.stateHeader.state.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
       expect(opened.value.value).toEqual(at.state!.agent(publicKey))
-      expect(checkProof(proofFile(core.genesis, null, steps, proof.value), verifier).ok).toBe(true)
+      expect(checkProof(buildProofFile(core.genesis, null, steps, proof.value), verifier).ok).toBe(true)
     }
   })
 
@@ -132,15 +132,15 @@ describe('proofs served by a full node', () => {
     let proved = 0
     for (const entry of core.tree.all()) {
       if (!core.tree.isAncestor(entry, core.tree.final)) continue
-      for (const place of (entry.transactions ?? []).keys()) {
-        const proof = proofOf(core, `transaction/${entry.hash}/${place}`)
+      for (const index of (entry.transactions ?? []).keys()) {
+        const proof = proofOf(core, `transaction/${entry.hash}/${index}`)
         if (!proof.ok) {
           expect([proof.code, entry.height]).toEqual(['not-yet', core.tree.final.height])
           continue
         }
         proved++
-        const opened = openProof(lightNetwork(core.genesis), { kind: 'transaction', block: entry.hashBytes, place }, proof.value)
-        expect(opened).toMatchObject({ ok: true, value: { value: entry.transactions![place] } })
+        const opened = openProof(lightNetwork(core.genesis), { kind: 'transaction', block: entry.hashBytes, index }, proof.value)
+        expect(opened).toMatchObject({ ok: true, value: { value: entry.transactions![index] } })
       }
     }
     expect(proved).toBeGreaterThanOrEqual(2)

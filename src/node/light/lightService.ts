@@ -7,23 +7,23 @@ import type { HeaderQuery } from '../../core/light/headerSync'
 import { lightNetwork } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import type { Certificate } from '../../core/schema'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { StoredStateHeader } from '../ports'
-import { Checkpoints } from './checkpoints'
-import { HeaderBook } from './headerBook'
-import type { Shown } from './headerBook'
+import { CheckpointHeaders } from './checkpoints'
+import { StateHeaderIndex } from './headerBook'
+import type { ProvableState } from './headerBook'
 
 export class LightService {
-  readonly #desk: Desk
-  readonly headers: HeaderBook
-  readonly checkpoints: Checkpoints
+  readonly #context: NodeContext
+  readonly headers: StateHeaderIndex
+  readonly checkpoints: CheckpointHeaders
 
   /** @param storedHeaders encoded state headers from the store, in ascending order */
-  constructor(desk: Desk, kept: readonly Uint8Array[]) {
-    this.#desk = desk
-    this.headers = new HeaderBook(desk.genesis, desk.tree.final)
-    this.headers.restore(kept)
-    this.checkpoints = new Checkpoints(lightNetwork(desk.genesis))
+  constructor(context: NodeContext, storedHeaders: readonly Uint8Array[]) {
+    this.#context = context
+    this.headers = new StateHeaderIndex(context.genesis, context.tree.final)
+    this.headers.restore(storedHeaders)
+    this.checkpoints = new CheckpointHeaders(lightNetwork(context.genesis))
   }
 
   /**
@@ -39,16 +39,16 @@ export class LightService {
    * Returns the newest state that can be proved. Right after a restart no block has been finalised
    * yet, so the final block's stored certificate is used.
    */
-  shown(): Shown | null {
-    const { final } = this.#desk.tree
-    const certificate = this.#desk.rounds.peek(final.height)?.finalisation ?? null
+  provableState(): ProvableState | null {
+    const { final } = this.#context.tree
+    const certificate = this.#context.rounds.peek(final.height)?.finalisation ?? null
     if (certificate !== null) this.headers.resume(final, certificate)
     return this.headers.newest()
   }
 
   /** Returns at most one header, as a list because that is the format of the reply. */
   stateHeader(query: HeaderQuery): StateHeader[] {
-    this.shown()
+    this.provableState()
     // Prefer a checkpoint header at exactly this height, because a light node may be starting from
     // it.
     const found = (query.height > query.above && this.checkpoints.at(query.height)) || this.headers.find(query)

@@ -6,7 +6,7 @@
 import type { PollView, SocialView } from '../../bridge/alliances'
 import type { Result as ApiResult } from '../../bridge/api'
 import type { MemeDraft, MemeInspection, MemePage, MemeView, ReactionName } from '../../bridge/memes'
-import { equalBytes, fromUtf8, hexOf, toHex } from '../../core/bytes'
+import { equalBytes, fromUtf8, cachedHex, toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { MAX_RECIPE_BYTES } from '../../core/limits'
 import {
@@ -21,7 +21,7 @@ import {
   ReactPayload
 } from '../../core/schema'
 import type { AllianceRecord } from '../../core/schema'
-import { allianceId, hasEnded, newOffer, signedBy, timeOver } from '../../core/state/alliances'
+import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '../../core/state/alliances'
 import { memeId, REACTIONS } from '../../core/state/memes'
 import { poll } from '../../core/state/poll'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_CUSTOM, TX_MEME, TX_REACT } from '../../core/state/transactions'
@@ -33,18 +33,18 @@ import type { LightCore } from './lightCore'
 import { lightNameOf } from './lightViews'
 
 export class LightSocial {
-  #of = -1
+  #cachedVersion = -1
   #memes: MemeView[] = []
 
   constructor(readonly core: LightCore) {}
 
   view(): SocialView {
     const memes = this.#gallery()
-    const looker = { self: this.core.publicKey, nameOf: (key: Uint8Array) => lightNameOf(this.core, key) }
+    const viewer = { self: this.core.publicKey, nameOf: (key: Uint8Array) => lightNameOf(this.core, key) }
     return {
       poll: this.#poll(),
       memes: { total: memes.length, version: String(this.core.recent.version) },
-      alliances: alliancesIn(this.core).map(record => allianceView(looker, record)),
+      alliances: alliancesIn(this.core).map(record => allianceView(viewer, record)),
       influence: [],
       suggestions: [],
       trust: [],
@@ -61,7 +61,7 @@ export class LightSocial {
   #poll(): PollView | null {
     const keys: Uint8Array[] = [this.core.publicKey]
     let memory = poll.initial
-    for (const { height, transaction } of this.core.recent.deeds) {
+    for (const { height, transaction } of this.core.recent.activities) {
       const payload = transaction.kind === TX_CUSTOM ? decode(CustomPayload, transaction.payload) : null
       const action = payload?.ok && payload.value.kind === poll.number ? decode(PollAction, payload.value.action) : null
       if (!action?.ok) continue
@@ -70,7 +70,7 @@ export class LightSocial {
       // The check fails for an answer to a question that predates the oldest known block.
       if (poll.check(memory, action.value, { sender, height }) === null) memory = poll.step(memory, action.value, { sender, height })
     }
-    return pollView(memory, 0, place => lightNameOf(this.core, keys[place]!))
+    return pollView(memory, 0, index => lightNameOf(this.core, keys[index]!))
   }
 
   // ---------------------------------------------------------------------------------------- memes
@@ -99,11 +99,11 @@ export class LightSocial {
 
   /** Returns the known memes, newest first. */
   #gallery(): MemeView[] {
-    const { deeds, version } = this.core.recent
-    if (this.#of === version) return this.#memes
-    this.#of = version
+    const { activities, version } = this.core.recent
+    if (this.#cachedVersion === version) return this.#memes
+    this.#cachedVersion = version
     const memes = new Map<string, MemeView>()
-    for (const { height, transaction } of deeds) {
+    for (const { height, transaction } of activities) {
       const { kind, payload, sender } = transaction
       const published = kind === TX_MEME ? decode(MemePayload, payload) : null
       if (published?.ok) this.#publish(memes, published.value, sender, height)
@@ -158,17 +158,17 @@ export class LightSocial {
 function alliancesIn(core: LightCore): AllianceRecord[] {
   const { networkId } = core.network
   const known = new Map<string, AllianceRecord>()
-  for (const { height, transaction } of core.recent.deeds) {
+  for (const { height, transaction } of core.recent.activities) {
     const { kind, payload, sender, nonce } = transaction
     const offered = kind === TX_ALLIANCE ? decode(AlliancePayload, payload) : null
     if (offered?.ok) {
       const offer = { proposer: sender, nonce, ...offered.value }
       const id = allianceId(networkId, offer)
-      known.set(hexOf(id), signedBy({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height))
+      known.set(cachedHex(id), withMemberSignature({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height))
     }
-    const named = kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
-    const record = named?.ok ? known.get(toHex(named.value.alliance)) : undefined
-    if (record !== undefined) known.set(hexOf(record.id), kind === TX_ALLIANCE_SIGN ? signedBy(record, sender, height) : endedBy(record, sender))
+    const reference = kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
+    const record = reference?.ok ? known.get(toHex(reference.value.alliance)) : undefined
+    if (record !== undefined) known.set(cachedHex(record.id), kind === TX_ALLIANCE_SIGN ? withMemberSignature(record, sender, height) : endedBy(record, sender))
   }
   return [...known.values()].map(record => asOf(record, core.head.height)).reverse()
 }
@@ -177,4 +177,4 @@ const endedBy = (record: AllianceRecord, member: Uint8Array): AllianceRecord =>
   record.status === ALLIANCE_OFFERED ? { ...record, status: ALLIANCE_LAPSED } : { ...record, status: ALLIANCE_BROKEN, brokenBy: member }
 
 const asOf = (record: AllianceRecord, height: number): AllianceRecord =>
-  height < record.until || hasEnded(record) ? record : { ...record, ...timeOver(record) }
+  height < record.until || hasEnded(record) ? record : { ...record, ...statusAfterDeadline(record) }

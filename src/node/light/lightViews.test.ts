@@ -1,38 +1,38 @@
 import { expect, it } from 'vitest'
 import { toHex } from '../../core/bytes'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
-import { LightSeat } from '../testing/lightSeat'
-import { NodeTable } from '../testing/table'
+import { TestLightNode } from '../testing/lightSeat'
+import { TestCluster } from '../testing/table'
 import { lightStatus } from './lightViews'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 it('reports in a light node\'s status when the chain stalled and how much voting weight is online', () => {
-  const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
-  const seat = new LightSeat(table, 50, [0, 1, 2, 3])
+  const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  const light = new TestLightNode(cluster, 50, [0, 1, 2, 3])
   let linked = [0, 1, 2, 3]
   const status = () => {
     const peers = linked.map(peer => ({ peerId: String(peer), transport: 'webrtc' as const }))
-    return lightStatus(seat.core, { peerId: 'me', name: 'Phone', role: 'light', peers, version: '' }, table.now)
+    return lightStatus(light.core, { peerId: 'me', name: 'Phone', role: 'light', peers, version: '' }, cluster.now)
   }
-  const halfMinute = () => {
+  const runHalfMinute = () => {
     for (let i = 0; i < 30; i++) {
-      seat.run(1000)
+      light.run(1000)
       if (linked.length === 4) expect(status().stalledSince).toBeNull()
       if (linked.length === 4) expect(status().paused).toBeNull()
     }
   }
-  halfMinute()
+  runHalfMinute()
   expect(status().quorum).toMatchObject({ weight: 4, needed: 3 })
 
   linked = [2, 3]
-  for (const gone of [0, 1]) table.cut(gone)
-  seat.give({ type: 'links', peers: linked.map(String) })
-  halfMinute()
-  expect(status()).toMatchObject({ stalledSince: seat.core.head.timestamp, reasonCode: 'light', quorum: { present: 2, needed: 3 } })
-  const gone = [0, 1].map(node => toHex(table.cores[node]!.publicKey))
-  expect(status().paused).toMatchObject({ since: seat.core.head.timestamp, newcomers: 0 })
+  for (const gone of [0, 1]) cluster.kill(gone)
+  light.give({ type: 'links', peers: linked.map(String) })
+  runHalfMinute()
+  expect(status()).toMatchObject({ stalledSince: light.core.head.timestamp, reasonCode: 'light', quorum: { present: 2, needed: 3 } })
+  const gone = [0, 1].map(node => toHex(cluster.cores[node]!.publicKey))
+  expect(status().paused).toMatchObject({ since: light.core.head.timestamp, newcomers: 0 })
   expect(new Set(status().paused!.missing.map(({ publicKey }) => publicKey))).toEqual(new Set(gone))
 })

@@ -11,7 +11,7 @@ import { weightIn } from '../../core/light/stateHeader'
 import type { AgentRecord } from '../../core/schema'
 import type { AgentView, BlockView, ChainView, PauseView, Status } from '../../bridge/views'
 import { agentView, FAMILY_VIEWS, modeName, roomOf } from '../views/views'
-import type { Surroundings } from '../views/views'
+import type { NodeEnvironment } from '../views/views'
 import { reasonOf } from '../views/reasons'
 import type { LightCore } from './lightCore'
 
@@ -19,7 +19,7 @@ import type { LightCore } from './lightCore'
  * A tab stops seeking peers at this many connections. With fewer, it is connected to every peer in
  * the room.
  */
-const FULL_LINKS = 8
+const TARGET_LINKS = 8
 
 function recordOf(core: LightCore, publicKey: Uint8Array): AgentRecord | null {
   if (equalBytes(publicKey, core.publicKey)) return core.own?.record ?? null
@@ -32,14 +32,14 @@ export function lightNameOf(core: LightCore, publicKey: Uint8Array): string {
 }
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
-  if (core.belief.fork !== null) return reasonOf('fork')
-  if (core.belief.trouble !== null) return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
+  if (core.trust.fork !== null) return reasonOf('fork')
+  if (core.trust.checkpointError !== null) return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
   if (peers === 0) return reasonOf('alone')
-  if (!core.belief.begun) return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
+  if (!core.trust.isBootstrapped) return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
   return core.head.height === 0 ? reasonOf('syncing', 'asking peers for the newest final block and its signatures') : reasonOf('light')
 }
 
-export function lightStatus(core: LightCore, around: Omit<Surroundings, 'storeSound'>, now: number): Status {
+export function lightStatus(core: LightCore, environment: Omit<NodeEnvironment, 'storeSound'>, now: number): Status {
   const { genesis, head, config } = core
   const set = core.head.sets[0]!
   const family = FAMILIES.find(({ id }) => id === config.family)
@@ -58,27 +58,27 @@ export function lightStatus(core: LightCore, around: Omit<Surroundings, 'storeSo
     },
     publicKey: toHex(core.publicKey),
     agentId: toHex(agentIdOf(core.publicKey)),
-    peerId: around.peerId,
-    name: around.name,
+    peerId: environment.peerId,
+    name: environment.name,
     role: 'light',
     height: head.height,
     headHash: hash,
     finalHeight: head.height,
     finalHash: hash,
     stateRoot: toHex(head.stateRoot),
-    peers: around.peers,
+    peers: environment.peers,
     eligible: false,
     syncing: null,
-    parted: core.belief.isParted ? 'chain' : null,
+    parted: core.trust.hasDiverged ? 'chain' : null,
     conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
-    ...reasonFor(core, around.peers.length),
+    ...reasonFor(core, environment.peers.length),
     validator: set.weights.has(toHex(core.publicKey)),
     seat: { registeredAt: core.own?.record?.registeredAt ?? null, votesFrom: null, members: set.weights.size, membersNeeded: genesis.minCommittee },
-    quorum: { validators: set.weights.size, weight: set.total, present: presentWeight(core, around.peers.length), needed: quorumWeight(set.total) },
+    quorum: { validators: set.weights.size, weight: set.total, present: presentWeight(core, environment.peers.length), needed: quorumWeight(set.total) },
     stalledSince: core.stalledSince,
-    paused: lightPause(core, around.peers.length),
+    paused: lightPause(core, environment.peers.length),
     mempool: core.account.waiting.length,
-    version: around.version,
+    version: environment.version,
     at: now,
     roomAheadMs: core.roomAheadMs
   }
@@ -92,8 +92,8 @@ function lightPause(core: LightCore, links: number): PauseView | null {
   const since = core.stalledSince
   const peers = core.peers.all()
   const hasSource = peers.some(({ light, key, conflicts }) => !light && key !== null && !conflicts)
-  if (since === null || !hasSource || core.belief.isParted) return null
-  const missing = links < FULL_LINKS ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null) : []
+  if (since === null || !hasSource || core.trust.hasDiverged) return null
+  const missing = links < TARGET_LINKS ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null) : []
   return {
     since,
     missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
@@ -109,8 +109,8 @@ function lightPause(core: LightCore, links: number): PauseView | null {
 function presentWeight(core: LightCore, links: number): number {
   const set = core.head.sets[0]!
   const linked = () => [...set.weights.keys()].filter(voter => core.peers.linkTo(voter) !== null)
-  const signers = () => core.belief.trail.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
-  return weightIn(set, core.stalledSince !== null && links < FULL_LINKS ? linked() : signers())
+  const signers = () => core.trust.headerChain.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
+  return weightIn(set, core.stalledSince !== null && links < TARGET_LINKS ? linked() : signers())
 }
 
 /**
@@ -118,7 +118,7 @@ function presentWeight(core: LightCore, links: number): number {
  * fetched.
  */
 export function lightChain(core: LightCore): ChainView {
-  const blocks = core.belief.trail.headers.map(({ header, certificate }): BlockView => {
+  const blocks = core.trust.headerChain.headers.map(({ header, certificate }): BlockView => {
     const total = core.head.sets[0]!.total
     const weight = weightIn(
       core.head.sets[0]!,

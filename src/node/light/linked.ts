@@ -10,7 +10,7 @@ import { blockHash, transactionRoot } from '../../core/signing'
  * Returns true if the blocks form a chain that ends in the block `hash`, and each body matches its
  * header.
  */
-export function leadTo(networkId: Uint8Array, hash: Uint8Array, blocks: readonly Block[]): boolean {
+export function blocksLeadTo(networkId: Uint8Array, hash: Uint8Array, blocks: readonly Block[]): boolean {
   let expected = hash
   return blocks.toReversed().every(({ header, transactions }) => {
     const links = equalBytes(blockHash(networkId, header), expected) && equalBytes(transactionRoot(transactions), header.txRoot)

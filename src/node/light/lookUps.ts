@@ -8,13 +8,13 @@ import type { ChainRules } from '../../core/chain/execute'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
 import type { StateHeader } from '../../core/light/schema'
 import { MAX_REQUESTS } from '../../core/limits'
-import { judgeBlockWitness, openBlockWitness } from '../../core/proof/blockWitness'
+import { reexecuteBlock, openBlockWitness } from '../../core/proof/blockWitness'
 import { isRecent } from '../../core/proof/prove'
 import type { ProofReply, StateProof } from '../../core/proof/schema'
 import { formatSubject } from '../../core/proof/subject'
 import type { Subject } from '../../core/proof/subject'
 import { openProof } from '../../core/proof/verify'
-import type { Shown } from '../../core/proof/verify'
+import type { OpenedProof } from '../../core/proof/verify'
 import type { BlockWitness, PackedWitnessReply, WitnessReply, WitnessRequest } from '../../core/proof/witnessSchema'
 import { fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
@@ -24,9 +24,9 @@ import { unpackWitness } from '../../core/state/packedWitness'
 import { historiesCanConflict } from '../peers/conflicts'
 import type { PeerId } from '../ports'
 import { LINK_FAILURES } from './belief'
-import type { Belief } from './belief'
-import type { LightDesk } from './lightDesk'
-import type { CheckedBlock, LookedUp } from './messages'
+import type { TrustTracker } from './belief'
+import type { LightContext } from './lightDesk'
+import type { CheckedBlock, LookupResult } from './messages'
 
 /** Maximum number of peers to ask for one value before the lookup fails. */
 const MAX_ATTEMPTS = 3
@@ -38,33 +38,33 @@ const MAX_ARCHIVE_ATTEMPTS = 16
 /** Error codes from a peer that has pruned the block. */
 const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
 /** Reasons for rejecting a header that do not imply misbehaviour by the peer that sent it. */
-const NOBODYS_FAULT: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
+const BLAMELESS_CODES: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
 /** Maximum number of queued lookups, which is more than a user would start by hand. */
 const MAX_WAITING = 16
 /** How long a lookup may wait for a full peer and a trusted head. */
-const PATIENCE_MS = 15_000
+const QUEUE_TIMEOUT_MS = 15_000
 
 /** A value or block to look up. `done` is called exactly once. */
-type Wanted = { subject: Subject; done: (result: Result<LookedUp>) => void } | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
-type LookUp = Wanted & { attempts: number; since: number }
-type ValueLookUp = Extract<LookUp, { subject: Subject }>
-type BlockLookUp = Extract<LookUp, { block: WitnessRequest }>
+type LookupRequest = { subject: Subject; done: (result: Result<LookupResult>) => void } | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
+type Lookup = LookupRequest & { attempts: number; since: number }
+type ValueLookup = Extract<Lookup, { subject: Subject }>
+type BlockLookup = Extract<Lookup, { block: WitnessRequest }>
 
 /**
  * Converts a peer's error code into a failure. The peer chooses the text, so it is validated first.
  */
-function noAnswer(code: Uint8Array): Failure {
+function peerFailure(code: Uint8Array): Failure {
   const reason = String.fromCharCode(...code)
   return fail(/^[a-z-]{1,32}$/.test(reason) ? reason : 'no-proof', 'the peer has no proof')
 }
 
-export class LookUps {
-  readonly #waiting: LookUp[] = []
+export class LookupQueue {
+  readonly #waiting: Lookup[] = []
   #isComparing = false
 
   constructor(
-    readonly desk: LightDesk,
-    readonly belief: Belief,
+    readonly context: LightContext,
+    readonly trust: TrustTracker,
     readonly rules: ChainRules,
     readonly verify: (check: SignatureCheck) => boolean
   ) {}
@@ -74,11 +74,11 @@ export class LookUps {
    * @param first the peer to ask first; by default the lookup is queued for the next peer in
    *   rotation
    */
-  begin(wanted: Wanted, now: number, first: PeerId | null = null): void {
-    const lookUp = { ...wanted, attempts: 0, since: now }
-    if (first !== null) this.#ask(lookUp, first)
-    else if (this.#waiting.length >= MAX_WAITING) wanted.done(fail('busy', 'too many lookups are waiting'))
-    else this.#waiting.push(lookUp)
+  start(request: LookupRequest, now: number, first: PeerId | null = null): void {
+    const lookup = { ...request, attempts: 0, since: now }
+    if (first !== null) this.#ask(lookup, first)
+    else if (this.#waiting.length >= MAX_WAITING) request.done(fail('busy', 'too many lookups are waiting'))
+    else this.#waiting.push(lookup)
   }
 
   /**
@@ -86,79 +86,79 @@ export class LookUps {
    * @param mayAsk whether a trusted head is available to verify replies against
    * @returns whether any lookup is still queued
    */
-  pursue(now: number, mayAsk: boolean): boolean {
-    while (mayAsk && this.#waiting.length > 0 && this.desk.requestCount < MAX_REQUESTS) {
-      const peer = this.desk.nextFull()
+  dispatch(now: number, mayAsk: boolean): boolean {
+    while (mayAsk && this.#waiting.length > 0 && this.context.requestCount < MAX_REQUESTS) {
+      const peer = this.context.nextFullPeer()
       if (peer === null) break
       this.#ask(this.#waiting.shift()!, peer)
     }
-    for (const lookUp of this.#waiting.filter(({ since }) => since <= now - PATIENCE_MS)) {
-      this.#waiting.splice(this.#waiting.indexOf(lookUp), 1)
-      lookUp.done(fail(this.belief.trouble ?? 'no-peer', 'no peer was available'))
+    for (const lookup of this.#waiting.filter(({ since }) => since <= now - QUEUE_TIMEOUT_MS)) {
+      this.#waiting.splice(this.#waiting.indexOf(lookup), 1)
+      lookup.done(fail(this.trust.checkpointError ?? 'no-peer', 'no peer was available'))
     }
     return this.#waiting.length > 0
   }
 
-  #ask(lookUp: LookUp, to: PeerId): void {
+  #ask(lookup: Lookup, to: PeerId): void {
     const asked =
-      'block' in lookUp
-        ? this.#askPacked(lookUp, to)
-        : this.desk.ask(to, 'proofRequest', { subject: utf8(formatSubject(lookUp.subject)) }, answer =>
-            answer.ok ? this.#takeProof(lookUp, to, answer.value) : this.#again(lookUp, answer)
+      'block' in lookup
+        ? this.#askPacked(lookup, to)
+        : this.context.ask(to, 'proofRequest', { subject: utf8(formatSubject(lookup.subject)) }, answer =>
+            answer.ok ? this.#takeProof(lookup, to, answer.value) : this.#retry(lookup, answer)
           )
-    if (!asked) this.#waiting.push(lookUp)
+    if (!asked) this.#waiting.push(lookup)
   }
 
-  #askPacked(lookUp: BlockLookUp, to: PeerId): boolean {
-    return this.desk.ask(to, 'packedWitnessRequest', lookUp.block, answer => {
-      if (answer.ok) this.#takePacked(lookUp, to, answer.value)
+  #askPacked(lookup: BlockLookup, to: PeerId): boolean {
+    return this.context.ask(to, 'packedWitnessRequest', lookup.block, answer => {
+      if (answer.ok) this.#takePacked(lookup, to, answer.value)
       // Peers on earlier releases reject this request, but they can serve the unpacked witness.
-      else if (answer.code !== 'refused' || !this.#askWhole(lookUp, to)) this.#again(lookUp, answer)
+      else if (answer.code !== 'refused' || !this.#askUnpacked(lookup, to)) this.#retry(lookup, answer)
     })
   }
 
-  #askWhole(lookUp: BlockLookUp, to: PeerId): boolean {
-    return this.desk.ask(to, 'witnessRequest', lookUp.block, answer => (answer.ok ? this.#takeWitness(lookUp, to, answer.value) : this.#again(lookUp, answer)))
+  #askUnpacked(lookup: BlockLookup, to: PeerId): boolean {
+    return this.context.ask(to, 'witnessRequest', lookup.block, answer => (answer.ok ? this.#takeWitness(lookup, to, answer.value) : this.#retry(lookup, answer)))
   }
 
   /** Queues the lookup for another peer, or fails it if no attempts remain. */
-  #again(lookUp: LookUp, failure: Failure): void {
-    if (++lookUp.attempts < this.#attemptsFor(failure)) this.#waiting.push(lookUp)
-    else lookUp.done(failure)
+  #retry(lookup: Lookup, failure: Failure): void {
+    if (++lookup.attempts < this.#attemptsFor(failure)) this.#waiting.push(lookup)
+    else lookup.done(failure)
   }
 
   #attemptsFor({ code }: Failure): number {
     if (code === 'too-large') return 1
-    return NEEDS_ARCHIVE.has(code) ? Math.max(MAX_ATTEMPTS, Math.min(this.desk.peers.size, MAX_ARCHIVE_ATTEMPTS)) : MAX_ATTEMPTS
+    return NEEDS_ARCHIVE.has(code) ? Math.max(MAX_ATTEMPTS, Math.min(this.context.peers.size, MAX_ARCHIVE_ATTEMPTS)) : MAX_ATTEMPTS
   }
 
-  #blame(from: PeerId, lookUp: LookUp, failure: Failure): void {
-    this.desk.accuse(from, failure.code)
-    this.#again(lookUp, failure)
+  #penaliseAndRetry(from: PeerId, lookup: Lookup, failure: Failure): void {
+    this.context.reportInvalidReply(from, failure.code)
+    this.#retry(lookup, failure)
   }
 
   /**
    * Calls `use` once the reply's header is trusted. If the header does not link yet, fetches the
    * missing headers first or tries another peer.
    */
-  #whenBelieved(lookUp: LookUp, from: PeerId, header: StateHeader, use: () => void): void {
-    const { belief } = this
-    const refused = belief.believe(header, from)
-    if (refused === null) return use()
-    const needsAncestry = refused.code === 'ancestry-unknown'
-    if ((needsAncestry || refused.code === 'not-linked') && lookUp.attempts <= MAX_ATTEMPTS) {
-      lookUp.attempts++
-      return belief.follow(from, failure => {
-        if (failure !== null) this.#again(lookUp, failure)
+  #whenTrusted(lookup: Lookup, from: PeerId, header: StateHeader, use: () => void): void {
+    const { trust } = this
+    const rejection = trust.acceptIfOnChain(header, from)
+    if (rejection === null) return use()
+    const needsAncestry = rejection.code === 'ancestry-unknown'
+    if ((needsAncestry || rejection.code === 'not-linked') && lookup.attempts <= MAX_ATTEMPTS) {
+      lookup.attempts++
+      return trust.syncFrom(from, failure => {
+        if (failure !== null) this.#retry(lookup, failure)
         // The peer has proved its history up to the new head, and this header is part of it.
-        else if (needsAncestry && header.header.height <= belief.trail.head.height && belief.accept(header) === null) use()
-        else this.#ask(lookUp, from)
+        else if (needsAncestry && header.header.height <= trust.headerChain.head.height && trust.accept(header) === null) use()
+        else this.#ask(lookup, from)
       })
     }
-    if (refused.code === 'not-later') this.#compareOlder(from, header, lookUp.since)
-    if (LINK_FAILURES.has(refused.code)) this.desk.doubt(from, refused.code)
-    else if (!NOBODYS_FAULT.has(refused.code)) this.desk.accuse(from, refused.code)
-    this.#again(lookUp, refused)
+    if (rejection.code === 'not-later') this.#compareOlder(from, header, lookup.since)
+    if (LINK_FAILURES.has(rejection.code)) this.context.reportMismatch(from, rejection.code)
+    else if (!BLAMELESS_CODES.has(rejection.code)) this.context.reportInvalidReply(from, rejection.code)
+    this.#retry(lookup, rejection)
   }
 
   /**
@@ -166,51 +166,51 @@ export class LookUps {
    * height.
    */
   #compareOlder(peer: PeerId, { header }: StateHeader, now: number): void {
-    const { belief, desk } = this
-    if (this.#isComparing || !historiesCanConflict(desk.genesis)) return
-    if (peer !== desk.authority && !isRecent(header.height, belief.trail.head.height)) return
+    const { trust, context } = this
+    if (this.#isComparing || !historiesCanConflict(context.genesis)) return
+    if (peer !== context.authority && !isRecent(header.height, trust.headerChain.head.height)) return
     this.#isComparing = true
-    const done = (found: Result<LookedUp>): void => {
+    const done = (found: Result<LookupResult>): void => {
       this.#isComparing = false
-      if (found.ok && !equalBytes((found.value.value as BlockRecord).hash, blockHash(desk.network.networkId, header))) belief.noteConflict(peer)
+      if (found.ok && !equalBytes((found.value.value as BlockRecord).hash, blockHash(context.network.networkId, header))) trust.noteConflict(peer)
     }
-    this.begin({ subject: { kind: 'block', height: header.height }, done }, now)
+    this.start({ subject: { kind: 'block', height: header.height }, done }, now)
   }
 
-  #takeProof(lookUp: ValueLookUp, from: PeerId, { proof: [proof], code }: ProofReply): void {
+  #takeProof(lookup: ValueLookup, from: PeerId, { proof: [proof], code }: ProofReply): void {
     // The registry is unsorted, so absence cannot be proved. One peer's claim that a value is
     // missing is therefore not enough.
-    if (proof === undefined) return this.#again(lookUp, noAnswer(code))
-    const opened = openProof(this.desk.network, lookUp.subject, proof)
-    if (!opened.ok) return this.#blame(from, lookUp, opened)
-    this.#whenBelieved(lookUp, from, proof.header, () => this.#finishProof(lookUp, proof, opened.value))
+    if (proof === undefined) return this.#retry(lookup, peerFailure(code))
+    const opened = openProof(this.context.network, lookup.subject, proof)
+    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
+    this.#whenTrusted(lookup, from, proof.header, () => this.#finishProof(lookup, proof, opened.value))
   }
 
-  #finishProof(lookUp: ValueLookUp, proof: StateProof, { value, shown }: Shown): void {
-    const steps = this.belief.trail.stepsTo(proof.header)
-    if (steps === null) this.#again(lookUp, fail('not-later', 'the headers that lead to this header are no longer retained'))
-    else lookUp.done(ok({ value, height: shown.state.height, hash: shown.state.hash, proof, steps }))
+  #finishProof(lookup: ValueLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
+    const steps = this.trust.headerChain.stepsTo(proof.header)
+    if (steps === null) this.#retry(lookup, fail('not-later', 'the headers that lead to this header are no longer retained'))
+    else lookup.done(ok({ value, height: stateHeader.state.height, hash: stateHeader.state.hash, proof, steps }))
   }
 
-  #takePacked(lookUp: BlockLookUp, from: PeerId, { found: [packed], code }: PackedWitnessReply): void {
-    if (packed === undefined) return this.#again(lookUp, noAnswer(code))
+  #takePacked(lookup: BlockLookup, from: PeerId, { found: [packed], code }: PackedWitnessReply): void {
+    if (packed === undefined) return this.#retry(lookup, peerFailure(code))
     const witness = unpackWitness(packed.witness)
-    if (witness.ok) this.#takeWitness(lookUp, from, { found: [{ ...packed, witness: witness.value }], code })
-    else this.#blame(from, lookUp, witness)
+    if (witness.ok) this.#takeWitness(lookup, from, { found: [{ ...packed, witness: witness.value }], code })
+    else this.#penaliseAndRetry(from, lookup, witness)
   }
 
-  #takeWitness(lookUp: BlockLookUp, from: PeerId, { found: [witness], code }: WitnessReply): void {
-    if (witness === undefined) return this.#again(lookUp, noAnswer(code))
-    const opened = openBlockWitness(this.rules, lookUp.block, witness)
-    if (!opened.ok) return this.#blame(from, lookUp, opened)
-    this.#whenBelieved(lookUp, from, witness.proof.header, () => this.#finishWitness(lookUp, from, witness, opened.value.state.height))
+  #takeWitness(lookup: BlockLookup, from: PeerId, { found: [witness], code }: WitnessReply): void {
+    if (witness === undefined) return this.#retry(lookup, peerFailure(code))
+    const opened = openBlockWitness(this.rules, lookup.block, witness)
+    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
+    this.#whenTrusted(lookup, from, witness.proof.header, () => this.#finishWitness(lookup, from, witness, opened.value.state.height))
   }
 
-  #finishWitness(lookUp: BlockLookUp, from: PeerId, witness: BlockWitness, provedAt: number): void {
-    const verdict = judgeBlockWitness(this.rules, witness, this.verify)
-    if (!verdict.ok) return this.#blame(from, lookUp, verdict)
+  #finishWitness(lookup: BlockLookup, from: PeerId, witness: BlockWitness, provedAt: number): void {
+    const verdict = reexecuteBlock(this.rules, witness, this.verify)
+    if (!verdict.ok) return this.#penaliseAndRetry(from, lookup, verdict)
     const { finding, height } = verdict.value
-    if (finding !== null) this.desk.event({ kind: 'broken', height, code: finding.code })
-    lookUp.done(ok({ verdict: verdict.value, witness, provedAt }))
+    if (finding !== null) this.context.event({ kind: 'broken', height, code: finding.code })
+    lookup.done(ok({ verdict: verdict.value, witness, provedAt }))
   }
 }

@@ -21,7 +21,7 @@ export type LightInput =
   | { type: 'watch'; on: boolean }
 
 /** A value proved against a trusted state, with everything needed to write a proof file. */
-export interface LookedUp {
+export interface LookupResult {
   value: unknown
   /** The height of the block whose resulting state contains the value. */
   height: number
@@ -50,7 +50,7 @@ export interface CheckedBlock {
  * - `checkpoint-other-chain`: the room's chain has a different block at that height.
  * - `checkpoint-dead-end`: no newer header links to the checkpoint.
  */
-export type CheckpointTrouble = 'checkpoint-unproved' | 'checkpoint-other-chain' | 'checkpoint-dead-end'
+export type CheckpointError = 'checkpoint-unproved' | 'checkpoint-other-chain' | 'checkpoint-dead-end'
 
 export type LightEvent =
   /** The checkpoint's header has arrived and is now the root of trust. */
@@ -95,7 +95,7 @@ export type LightEvent =
 
 export type LightEffect =
   | SharedEffect
-  | { type: 'lookedUp'; id: number; result: Result<LookedUp> }
+  | { type: 'lookedUp'; id: number; result: Result<LookupResult> }
   | { type: 'blockChecked'; id: number; result: Result<CheckedBlock> }
   /** Rejects a peer's request for data that a light node does not have. */
   | { type: 'refuse'; id: number }

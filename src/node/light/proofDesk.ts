@@ -6,12 +6,12 @@ import { fromUtf8, toHex, utf8 } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { lightNetwork, linkStateHeader } from '../../core/light/stateHeader'
 import { eraOf, eraPath, isRecent, prove } from '../../core/proof/prove'
-import type { Body } from '../../core/proof/prove'
+import type { BlockBody } from '../../core/proof/prove'
 import type { StateProof } from '../../core/proof/schema'
 import { parseSubject } from '../../core/proof/subject'
 import type { Subject } from '../../core/proof/subject'
 import { openProof } from '../../core/proof/verify'
-import type { Shown } from '../../core/proof/verify'
+import type { OpenedProof } from '../../core/proof/verify'
 import { ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { Block } from '../../core/schema'
@@ -21,21 +21,21 @@ import type { NodeCore } from '../nodeCore'
 import type { NodeStore, PeerId } from '../ports'
 import { apiFailure } from '../wishes/refusals'
 import type { Result as ApiResult } from '../../bridge/api'
-import { Eras } from './eras'
+import { EraCache } from './eras'
 import { proofFileOf } from './proofFileOf'
 import { proofOf, replyOf } from './proofService'
-import type { Prover, Stored } from './proofService'
+import type { Prover, StoredProofData } from './proofService'
 
 /**
  * Maximum number of peers to ask for a proof of an old block. Most have pruned it too, and archives
  * do not advertise themselves.
  */
-const MAX_ASKED = 16
+const MAX_PEERS_ASKED = 16
 /** Error codes for a block that is unavailable locally but that a peer may still have. */
-const LET_GO: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
+const PRUNED_CODES: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
 
 /** Sends proof requests to other nodes. */
-export interface Others {
+export interface ProofPeers {
   peers(): PeerId[]
   /** Never rejects. The reply has passed inbound verification, including its signatures. */
   ask(peer: PeerId, proofRequest: Uint8Array): Promise<Extract<Input, { type: 'reply' }>['result']>
@@ -46,29 +46,29 @@ export interface Others {
  * block. Returns null otherwise.
  * @param proof a proof whose signatures are already verified
  */
-export function shownHere({ genesis, tree }: Pick<NodeCore, 'genesis' | 'tree'>, subject: Subject, proof: StateProof): Shown | null {
+export function openProofOnOwnChain({ genesis, tree }: Pick<NodeCore, 'genesis' | 'tree'>, subject: Subject, proof: StateProof): OpenedProof | null {
   const opened = openProof(lightNetwork(genesis), subject, proof)
   if (!opened.ok) return null
-  const { state } = opened.value.shown
+  const { state } = opened.value.stateHeader
   const { final } = tree
   const entry = tree.get(toHex(state.hash))
   if (entry !== undefined && entry.height <= final.height) return entry === final || tree.isAncestor(entry, final) ? opened.value : null
   const { stateRoot, timestamp } = final.header
-  const linked = linkStateHeader({ height: final.height, hash: final.hashBytes, stateRoot, timestamp, sets: final.state!.sets }, opened.value.shown)
+  const linked = linkStateHeader({ height: final.height, hash: final.hashBytes, stateRoot, timestamp, sets: final.state!.sets }, opened.value.stateHeader)
   return linked.ok ? opened.value : null
 }
 
-export class ProofDesk {
+export class ProofQueries {
   readonly #core: Prover & Pick<NodeCore, 'genesis'>
   readonly #store: Pick<NodeStore, 'block' | 'range'>
-  readonly #others: Others
-  readonly #eras: Eras
+  readonly #peers: ProofPeers
+  readonly #eras: EraCache
 
-  constructor(core: Prover & Pick<NodeCore, 'genesis'>, store: Pick<NodeStore, 'block' | 'range'>, others: Others) {
+  constructor(core: Prover & Pick<NodeCore, 'genesis'>, store: Pick<NodeStore, 'block' | 'range'>, peers: ProofPeers) {
     this.#core = core
     this.#store = store
-    this.#others = others
-    this.#eras = new Eras(core.genesis, store)
+    this.#peers = peers
+    this.#eras = new EraCache(core.genesis, store)
   }
 
   /**
@@ -77,9 +77,9 @@ export class ProofDesk {
    */
   async proofOf(text: string): Promise<Result<StateProof>> {
     const proof = proofOf(this.#core, text)
-    if (proof.ok || !LET_GO.has(proof.code)) return proof
+    if (proof.ok || !PRUNED_CODES.has(proof.code)) return proof
     const subject = parseSubject(text)
-    const stored = subject.ok ? await this.#stored(subject.value).catch(() => null) : null
+    const stored = subject.ok ? await this.#readStored(subject.value).catch(() => null) : null
     // The final state may have advanced during the read, so prove against the newest one.
     return stored === null ? proof : proofOf(this.#core, text, stored)
   }
@@ -88,8 +88,8 @@ export class ProofDesk {
    * Returns a proof file that links the value to the validators' signatures.
    * @param askPeers whether to ask peers for data that this node has pruned
    */
-  async file(text: string, asks: boolean): Promise<ApiResult<string>> {
-    const proof = await (asks ? this.findProof(text) : this.proofOf(text))
+  async file(text: string, askPeers: boolean): Promise<ApiResult<string>> {
+    const proof = await (askPeers ? this.findProof(text) : this.proofOf(text))
     const file = proof.ok ? proofFileOf(this.#core, proof.value) : proof
     return file.ok ? file : apiFailure(file)
   }
@@ -100,18 +100,18 @@ export class ProofDesk {
    */
   async findProof(text: string): Promise<Result<StateProof>> {
     const own = await this.proofOf(text)
-    if (own.ok || !LET_GO.has(own.code)) return own
+    if (own.ok || !PRUNED_CODES.has(own.code)) return own
     const subject = parseSubject(text)
     const request = encodeMessage('proofRequest', { subject: utf8(text) })
-    for (const peer of this.#others.peers().slice(0, MAX_ASKED)) {
-      const answer = await this.#others.ask(peer, request)
+    for (const peer of this.#peers.peers().slice(0, MAX_PEERS_ASKED)) {
+      const answer = await this.#peers.ask(peer, request)
       const [proof] = answer.ok && answer.value.kind === 'proofReply' ? answer.value.value.proof : []
-      if (proof !== undefined && subject.ok && shownHere(this.#core, subject.value, proof) !== null) return ok(proof)
+      if (proof !== undefined && subject.ok && openProofOnOwnChain(this.#core, subject.value, proof) !== null) return ok(proof)
     }
     return own
   }
 
-  async #stored(subject: Subject): Promise<Stored | null> {
+  async #readStored(subject: Subject): Promise<StoredProofData | null> {
     if (subject.kind === 'block') return this.#withEra(subject.height, null)
     if (subject.kind !== 'transaction') return null
     const found = await this.#store.block(toHex(subject.block))
@@ -119,12 +119,12 @@ export class ProofDesk {
     return block?.ok ? this.#withEra(block.value.header.height, block.value) : null
   }
 
-  async #withEra(height: number, body: Body | null): Promise<Stored> {
+  async #withEra(height: number, body: BlockBody | null): Promise<StoredProofData> {
     const { networkId, light } = this.#core
-    const shown = light.shown()
+    const provable = light.provableState()
     const era = eraOf(height)
-    if (shown === null || isRecent(height, shown.entry.height)) return { body, era: null, records: null }
-    const root = prove(networkId, shown.header, shown.entry.state!, { kind: 'state', path: eraPath(height) }, () => null)
+    if (provable === null || isRecent(height, provable.entry.height)) return { body, era: null, records: null }
+    const root = prove(networkId, provable.header, provable.entry.state!, { kind: 'state', path: eraPath(height) }, () => null)
     return { body, era, records: root.ok ? await this.#eras.records(era, root.value.claim[0]!.value) : null }
   }
 

@@ -1,7 +1,7 @@
 /** Turns a full node's proof into a proof file whose headers link back to genesis. */
 import { HeaderSync } from '../../core/light/headerSync'
 import { genesisTrust, lightNetwork } from '../../core/light/stateHeader'
-import { formatProofFile, proofFile } from '../../core/proof/file'
+import { formatProofFile, buildProofFile } from '../../core/proof/file'
 import type { StateProof } from '../../core/proof/schema'
 import { ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -14,9 +14,9 @@ import type { NodeCore } from '../nodeCore'
  */
 export function proofFileOf({ genesis, light }: Pick<NodeCore, 'genesis' | 'light'>, proof: StateProof): Result<string> {
   const sync = new HeaderSync(lightNetwork(genesis), genesisTrust(genesis))
-  for (let query = sync.wants; query !== null; query = sync.wants) {
-    const taken = sync.take(light.headers.find(query))
+  for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
+    const taken = sync.handleAnswer(light.headers.find(query))
     if (!taken.ok) return taken
   }
-  return ok(formatProofFile(proofFile(genesis, null, sync.outcome.steps, proof)))
+  return ok(formatProofFile(buildProofFile(genesis, null, sync.outcome.steps, proof)))
 }

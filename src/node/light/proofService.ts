@@ -2,7 +2,7 @@
 import { fromUtf8, toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { prove } from '../../core/proof/prove'
-import type { Body } from '../../core/proof/prove'
+import type { BlockBody } from '../../core/proof/prove'
 import type { ProofReply, StateProof } from '../../core/proof/schema'
 import { parseSubject } from '../../core/proof/subject'
 import { fail } from '../../core/result'
@@ -17,26 +17,26 @@ export type Prover = Pick<NodeCore, 'networkId' | 'tree' | 'light'>
  * Data read from the store for one proof: the block that contains the transaction, and the records
  * of its era.
  */
-export interface Stored {
-  body: Body | null
+export interface StoredProofData {
+  body: BlockBody | null
   era: number | null
   records: readonly BlockRecord[] | null
 }
 
-const NOTHING_STORED: Stored = { body: null, era: null, records: null }
+const NOTHING_STORED: StoredProofData = { body: null, era: null, records: null }
 
 /**
  * @param text the subject in text form (core/proofs/subject.ts)
  * @returns the proof, `nothing-final` before the first certificate, or the failure from
  *   `parseSubject` or `prove`
  */
-export function proofOf(core: Prover, text: string, stored: Stored = NOTHING_STORED): Result<StateProof> {
+export function proofOf(core: Prover, text: string, stored: StoredProofData = NOTHING_STORED): Result<StateProof> {
   const subject = parseSubject(text)
   if (!subject.ok) return subject
-  const shown = core.light.shown()
-  if (shown === null) return fail('nothing-final', 'this node has no certified state yet')
-  const body = (hash: Uint8Array): Body | null => bodyOf(core.tree, hash, shown.entry) ?? stored.body
-  return prove(core.networkId, shown.header, shown.entry.state!, subject.value, body, era => (era === stored.era ? stored.records : null))
+  const provable = core.light.provableState()
+  if (provable === null) return fail('nothing-final', 'this node has no certified state yet')
+  const body = (hash: Uint8Array): BlockBody | null => bodyOf(core.tree, hash, provable.entry) ?? stored.body
+  return prove(core.networkId, provable.header, provable.entry.state!, subject.value, body, era => (era === stored.era ? stored.records : null))
 }
 
 export function proofReply(core: Prover, subject: Uint8Array): ProofReply {
@@ -56,8 +56,8 @@ export function answerProof(core: Prover, subject: Uint8Array): Uint8Array {
  * Returns a block's body only if the block is final, because a block on another branch cannot be
  * proved.
  */
-function bodyOf(tree: Prover['tree'], hash: Uint8Array, shown: BlockEntry): Body | null {
+function bodyOf(tree: Prover['tree'], hash: Uint8Array, provedBlock: BlockEntry): BlockBody | null {
   const entry = tree.get(toHex(hash))
-  if (entry?.transactions == null || (entry !== shown && !tree.isAncestor(entry, tree.final))) return null
+  if (entry?.transactions == null || (entry !== provedBlock && !tree.isAncestor(entry, tree.final))) return null
   return { header: entry.header, transactions: entry.transactions }
 }

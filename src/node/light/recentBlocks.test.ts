@@ -11,15 +11,15 @@ import { ALLIANCE_ACTIVE } from '../../core/schema'
 import { recentMemes } from '../../core/state/memes'
 import { signerAt } from '../../core/testing/network'
 import { decodeMessage, encodeMessage } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { SocialBook } from '../social/socialView'
-import { LightSeat } from '../testing/lightSeat'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { SocialViewCache } from '../social/socialView'
+import { TestLightNode } from '../testing/lightSeat'
 import type { Tamper } from '../testing/lightSeat'
 import { NodeTable } from '../testing/cluster'
 import { askerOf, readWish } from '../wishes/cluster'
 import { LightSocial } from './lightSocial'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50
 const PHONE = toHex(signerAt(LIGHT).publicKey)
 const TERMS = { durationBlocks: 500, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 10 }
@@ -29,10 +29,10 @@ const meme = (text: string): TransactionIntent => ({
   draft: { content: { format: 'text', text }, caption: '', tags: [], references: [], targets: [] }
 })
 
-function room(tamper?: Tamper) {
+function createRoom(tamper?: Tamper) {
   const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
   cluster.run(4000)
-  const light = new LightSeat(cluster, LIGHT, [0, 1, 2], {}, tamper)
+  const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, tamper)
   light.give({ type: 'watch', on: true })
   light.run(14_000)
   const phone = new LightSocial(light.core)
@@ -48,7 +48,7 @@ function room(tamper?: Tamper) {
 
 describe('social activity on a light node', () => {
   it('shows other agents\' memes, reacts to them and publishes its own', () => {
-    const { light, phone, submit, state } = room()
+    const { light, phone, submit, state } = createRoom()
     submit(meme('made on a laptop'), 1)
     light.run(12_000)
     const page = phone.page()
@@ -64,7 +64,7 @@ describe('social activity on a light node', () => {
   })
 
   it('shows an alliance offer and accepts it', () => {
-    const { light, phone, submit, state } = room()
+    const { light, phone, submit, state } = createRoom()
     submit({ kind: 'propose-alliance', members: [PHONE], purpose: 'mutualVote', label: '', terms: TERMS }, 2)
     light.run(12_000)
     const [offer] = phone.view().alliances
@@ -77,7 +77,7 @@ describe('social activity on a light node', () => {
   })
 
   it('answers a poll and counts the same votes as a full node', () => {
-    const { cluster, light, phone, submit } = room()
+    const { cluster, light, phone, submit } = createRoom()
     submit({ kind: 'poll', question: 'Pizza?', options: ['yes', 'no'] }, 1)
     light.run(12_000)
     submit({ kind: 'answer', option: 1 }, 'phone')
@@ -91,7 +91,7 @@ describe('social activity on a light node', () => {
         { text: 'no', votes: 1, mine: true }
       ]
     })
-    const laptop = new SocialBook(cluster.cores[2]!).view().poll!
+    const laptop = new SocialViewCache(cluster.cores[2]!).view().poll!
     expect({ ...laptop, options: laptop.options.map(({ text, votes }) => [text, votes]) }).toEqual({
       ...poll,
       options: [
@@ -102,7 +102,7 @@ describe('social activity on a light node', () => {
   })
 
   it('reports a transaction that the chain rejects, and still gets the next one included', { tags: 'slow' }, () => {
-    const { light, submit, state } = room()
+    const { light, submit, state } = createRoom()
     submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
     submit(meme('not stuck'), 'phone')
     light.run(140_000)
@@ -111,7 +111,7 @@ describe('social activity on a light node', () => {
   })
 
   it('penalises a peer that strips transactions from blocks', () => {
-    const { light, phone, submit } = room((peer, name, bytes) => {
+    const { light, phone, submit } = createRoom((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
       const { blocks, certificate } = message.value.value
@@ -124,7 +124,7 @@ describe('social activity on a light node', () => {
   })
 
   it('fetches no blocks while the activity is not being watched', () => {
-    const { light } = room()
+    const { light } = createRoom()
     light.give({ type: 'watch', on: false })
     light.run(4000)
     const { version } = light.core.recent

@@ -5,16 +5,16 @@ import { fail } from '../../core/result'
 import { blockHash } from '../../core/signing'
 import type { NodeCore } from '../nodeCore'
 import { apiFailure } from '../wishes/refusals'
-import { CHECKPOINT_INTERVAL, KEPT_CHECKPOINTS } from './checkpoints'
+import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from './checkpoints'
 
 /**
  * Returns the newest checkpoint that a full node retains, or `no-checkpoint` if it has none yet.
  */
 export function sharedCheckpoint({ networkId, light }: Pick<NodeCore, 'networkId' | 'light'>): Result<SharedCheckpoint> {
   const header = light.checkpoints.at()?.header
-  return header === undefined ? apiFailure(fail('no-checkpoint')) : shared(header.height, blockHash(networkId, header))
+  return header === undefined ? apiFailure(fail('no-checkpoint')) : toSharedCheckpoint(header.height, blockHash(networkId, header))
 }
 
-export function shared(height: number, hash: Uint8Array): Result<SharedCheckpoint> {
-  return { ok: true, value: { height, hash: toHex(hash), keptBlocks: KEPT_CHECKPOINTS * CHECKPOINT_INTERVAL } }
+export function toSharedCheckpoint(height: number, hash: Uint8Array): Result<SharedCheckpoint> {
+  return { ok: true, value: { height, hash: toHex(hash), keptBlocks: RETAINED_CHECKPOINTS * CHECKPOINT_INTERVAL } }
 }

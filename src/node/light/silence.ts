@@ -8,35 +8,35 @@ import type { ChainConfig } from '../../core/schema'
  * The number of block intervals without a new head that is still normal: one until the next block,
  * one until this node's poll, and two for rounds that finalise nothing.
  */
-const PATIENCE_BLOCKS = 4
+const STALL_BLOCKS = 4
 /**
  * Full nodes treat a round as stalled after this many slots. This copies TENTATIVE_AFTER_SLOTS,
  * because importing it would pull in all the consensus round code.
  */
-const PATIENCE_SLOTS = 6
+const STALL_SLOTS = 6
 
-export class Silence {
+export class StallDetector {
   #height = 0
   #notedAt = Infinity
-  #ms = 0
+  #waitedMs = 0
 
   /**
    * Call this at least once per block interval. A longer gap means that the device was suspended,
    * so the excess is not counted.
    */
   note(height: number, now: number, blockIntervalMs: number): void {
-    this.#ms += Math.min(Math.max(0, now - this.#notedAt), blockIntervalMs)
+    this.#waitedMs += Math.min(Math.max(0, now - this.#notedAt), blockIntervalMs)
     this.#notedAt = now
     if (height <= this.#height) return
     this.#height = height
-    this.#ms = 0
+    this.#waitedMs = 0
   }
 
   /**
    * @param extraSlots the additional slots that a round of the active family may take
    * @returns whether the room appears to have stopped finalising blocks
    */
-  isLong({ blockIntervalMs, slotMs }: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>, patienceSlots: number): boolean {
-    return this.#height > 0 && this.#ms >= PATIENCE_BLOCKS * blockIntervalMs + (PATIENCE_SLOTS + patienceSlots) * slotMs
+  isStalled({ blockIntervalMs, slotMs }: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>, extraSlots: number): boolean {
+    return this.#height > 0 && this.#waitedMs >= STALL_BLOCKS * blockIntervalMs + (STALL_SLOTS + extraSlots) * slotMs
   }
 }

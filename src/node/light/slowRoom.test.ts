@@ -4,21 +4,21 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import { DAY_MS, encodeParameters } from '../../core/families/midnight/parameters'
 import { midnight } from '../../core/families/midnight/rules'
-import { CARRIES_ON, playgroundConfig } from '../../core/genesis'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { LightSeat } from '../testing/lightSeat'
-import { NodeTable } from '../testing/table'
+import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../core/genesis'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { TestLightNode } from '../testing/lightSeat'
+import { TestCluster } from '../testing/table'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 it('polls once a minute in a room with daily blocks, so that it notices a new block or interval within a minute', () => {
   const config = { ...playgroundConfig(midnight.defaultConfig(0)), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
-  const table = new NodeTable({ founders: 1, parameters: { ...CARRIES_ON, config, minCommittee: 1 }, verify: check => verifier.verify(check) })
-  const seat = new LightSeat(table, 50, [0])
+  const cluster = new TestCluster({ founders: 1, parameters: { ...RECOVERABLE_PARAMETERS, config, minCommittee: 1 }, verify: check => verifier.verify(check) })
+  const light = new TestLightNode(cluster, 50, [0])
   const askedAt = []
   for (let second = 0; second < 300; second++) {
-    table.run(1000)
-    if (seat.give({ type: 'tick' }).some(({ type }) => type === 'request')) askedAt.push(second)
+    cluster.run(1000)
+    if (light.give({ type: 'tick' }).some(({ type }) => type === 'request')) askedAt.push(second)
   }
   const pauses = askedAt.slice(1).map((at, i) => at - askedAt[i])
   expect(Math.max(...pauses)).toBeLessThanOrEqual(61)

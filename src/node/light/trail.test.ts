@@ -6,10 +6,10 @@ import { createSyncVerifier } from '../../core/crypto/verifier'
 import { genesisTrust, inspectStateHeader, linkStateHeader, makeStateHeader } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import { checkProof } from '../../core/proof/check'
-import { proofFile } from '../../core/proof/file'
+import { buildProofFile } from '../../core/proof/file'
 import type { ValidatorEntry } from '../../core/schema'
 import { createLightChain, finalisedBy, headerOver, withSets } from '../../core/testing/lightChain'
-import { Trail } from './trail'
+import { HeaderChain } from './trail'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
 
@@ -21,18 +21,18 @@ const [change] = chain.headers as [StateHeader]
  * The tests sign with the founders first or last.
  */
 const members = chain.state.sets[0]!
-const old: ValidatorEntry[] = [...members.weights].map(([key, weight]) => ({ publicKey: signers.get(key)!.publicKey, weight }))
+const validators: ValidatorEntry[] = [...members.weights].map(([key, weight]) => ({ publicKey: signers.get(key)!.publicKey, weight }))
 const founders = new Set(genesisTrust(genesis).sets.flatMap(({ weights }) => [...weights.keys()]))
 const isFounder = ({ publicKey }: ValidatorEntry): boolean => founders.has(toHex(publicKey))
-const byFounders = [...old.filter(isFounder), ...old.filter(entry => !isFounder(entry))]
+const foundersFirst = [...validators.filter(isFounder), ...validators.filter(entry => !isFounder(entry))]
 
 /**
  * Returns the state header of the block at `height`, finalised by the first three validators in
  * `order`.
  */
-function shown(height: number, order: readonly ValidatorEntry[]): StateHeader {
+function certifiedHeader(height: number, order: readonly ValidatorEntry[]): StateHeader {
   const epoch = epochOf(height, genesis.epochLength)
-  const sets = Array.from({ length: genesis.lookahead + 1 }, () => old)
+  const sets = Array.from({ length: genesis.lookahead + 1 }, () => validators)
   const state = withSets(chain.state, { epoch, sets }, height)
   const header = headerOver(state, height)
   return makeStateHeader(header, state, finalisedBy(network.networkId, header, order, signers))
@@ -50,8 +50,8 @@ function links(steps: readonly StateHeader[]): boolean {
 }
 
 describe('HeaderChain.stepsTo', () => {
-  const twoOfFour = shown(101, byFounders)
-  const oneOfFour = shown(101, byFounders.toReversed())
+  const twoOfFour = certifiedHeader(101, foundersFirst)
+  const oneOfFour = certifiedHeader(101, foundersFirst.toReversed())
 
   it('uses a fixture with two headers of one block, of which only one links to genesis', () => {
     expect(twoOfFour.header).toEqual(oneOfFour.header)
@@ -60,30 +60,30 @@ describe('HeaderChain.stepsTo', () => {
   })
 
   it('ends with the linked header when given a different header of the same block', () => {
-    const trail = new Trail(network, genesisTrust(genesis))
-    expect(trail.take(twoOfFour)).toEqual({ ok: true, value: true })
-    expect(trail.take(oneOfFour), 'the block is already known').toEqual({ ok: true, value: false })
-    const way = trail.stepsTo(oneOfFour)!
-    expect(way.at(-1)!.header).toEqual(oneOfFour.header)
-    expect(links(way)).toBe(true)
+    const headerChain = new HeaderChain(network, genesisTrust(genesis))
+    expect(headerChain.take(twoOfFour)).toEqual({ ok: true, value: true })
+    expect(headerChain.take(oneOfFour), 'the block is already known').toEqual({ ok: true, value: false })
+    const path = headerChain.stepsTo(oneOfFour)!
+    expect(path.at(-1)!.header).toEqual(oneOfFour.header)
+    expect(links(path)).toBe(true)
     // The proof file built from these headers also verifies.
-    const file = proofFile(genesis, null, way, { header: oneOfFour, claim: [], block: [] })
+    const file = buildProofFile(genesis, null, path, { header: oneOfFour, claim: [], block: [] })
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, failed: null })
   })
 
   it('includes headers dropped from the chain when an older target needs them', () => {
-    const trail = new Trail(network, genesisTrust(genesis))
-    const between = shown(98, byFounders.toReversed())
-    for (const header of [change, between, twoOfFour]) expect(trail.take(header)).toEqual({ ok: true, value: true })
-    expect(trail.steps.map(({ header }) => header.height)).toEqual([101])
-    const way = trail.stepsTo(between)!
-    expect(way.map(({ header }) => header.height)).toEqual([change.header.height, 98])
-    expect(links(way)).toBe(true)
+    const headerChain = new HeaderChain(network, genesisTrust(genesis))
+    const between = certifiedHeader(98, foundersFirst.toReversed())
+    for (const header of [change, between, twoOfFour]) expect(headerChain.take(header)).toEqual({ ok: true, value: true })
+    expect(headerChain.steps.map(({ header }) => header.height)).toEqual([101])
+    const path = headerChain.stepsTo(between)!
+    expect(path.map(({ header }) => header.height)).toEqual([change.header.height, 98])
+    expect(links(path)).toBe(true)
   })
 
   it('returns null when the necessary headers are not retained', () => {
-    const trail = new Trail(network, genesisTrust(genesis))
-    expect(trail.take(twoOfFour)).toEqual({ ok: true, value: true })
-    expect(trail.stepsTo(shown(98, byFounders.toReversed()))).toBeNull()
+    const headerChain = new HeaderChain(network, genesisTrust(genesis))
+    expect(headerChain.take(twoOfFour)).toEqual({ ok: true, value: true })
+    expect(headerChain.stepsTo(certifiedHeader(98, foundersFirst.toReversed()))).toBeNull()
   })
 })

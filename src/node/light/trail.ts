@@ -4,7 +4,7 @@
  * validator set changes and not with time.
  */
 import { inspectStateHeader, linkStateHeader } from '../../core/light/stateHeader'
-import type { Inspected, LightNetwork, TrustedState } from '../../core/light/stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import { equalBytes } from '../../core/bytes'
 import { fail, ok } from '../../core/result'
@@ -14,18 +14,18 @@ import type { Result } from '../../core/result'
  * The number of recent trusted states retained in addition to the chain, because a peer may be a
  * few blocks behind.
  */
-const REMEMBERED_STATES = 32
+const MAX_RECENT_STATES = 32
 
-export class Trail {
+export class HeaderChain {
   readonly #network: LightNetwork
   readonly #start: TrustedState
   /** The checkpoint's header, or null when starting from genesis, which needs no header. */
   readonly #startHeader: StateHeader | null
-  readonly #steps: Inspected[] = []
+  readonly #steps: InspectedHeader[] = []
   /** Recent trusted states in ascending order. The last one is the head. */
   readonly #states: TrustedState[] = []
   /** The headers of recent heads in ascending order. Each links to the previous one. */
-  readonly #recent: Inspected[] = []
+  readonly #recent: InspectedHeader[] = []
 
   /** @param startHeader the header that proves `start`, if `start` is a checkpoint */
   constructor(network: LightNetwork, start: TrustedState, startHeader: StateHeader | null = null) {
@@ -71,16 +71,16 @@ export class Trail {
     return inspected.ok ? this.#take(inspected.value) : inspected
   }
 
-  #take(next: Inspected): Result<boolean> {
+  #take(next: InspectedHeader): Result<boolean> {
     const { state } = next
     const known = this.#states.find(({ height }) => height === state.height)
     if (known !== undefined) {
       if (equalBytes(known.hash, state.hash)) return ok(false)
-      const before = this.#before(state.height)
+      const before = this.#stateBelow(state.height)
       const link = before === null ? fail('not-linked') : linkStateHeader(before, next)
       return link.ok ? fail('fork', `two certified blocks at height ${state.height}`) : link
     }
-    const before = this.#before(state.height)
+    const before = this.#stateBelow(state.height)
     if (before === null) return fail('not-later', 'the header is older than every retained state')
     const link = linkStateHeader(before, next)
     if (!link.ok) return link
@@ -105,7 +105,7 @@ export class Trail {
    * Compares a block with the trusted chain by hashes alone. `same` means that the block is on the
    * chain or directly extends it.
    */
-  compare({ state, header: { header } }: Inspected): 'same' | 'conflicting' | 'unknown' {
+  compare({ state, header: { header } }: InspectedHeader): 'same' | 'conflicting' | 'unknown' {
     const own = this.hashAt(state.height)
     if (own !== null) return equalBytes(own, state.hash) ? 'same' : 'conflicting'
     const parent = this.hashAt(state.height - 1)
@@ -114,11 +114,11 @@ export class Trail {
     return state.height > this.head.height ? 'same' : 'unknown'
   }
 
-  #before(height: number): TrustedState | null {
+  #stateBelow(height: number): TrustedState | null {
     return this.#states.filter(state => state.height < height).at(-1) ?? (this.#start.height < height ? this.#start : null)
   }
 
-  #append(next: Inspected): void {
+  #append(next: InspectedHeader): void {
     for (let last = this.#steps.at(-1); last !== undefined; last = this.#steps.at(-1)) {
       const before = this.#steps.at(-2)?.state ?? this.#start
       if (!linkStateHeader(before, next).ok) break
@@ -127,8 +127,8 @@ export class Trail {
     this.#steps.push(next)
     this.#states.push(next.state)
     this.#recent.push(next)
-    if (this.#states.length > REMEMBERED_STATES) this.#states.shift()
-    if (this.#recent.length > REMEMBERED_STATES) this.#recent.shift()
+    if (this.#states.length > MAX_RECENT_STATES) this.#states.shift()
+    if (this.#recent.length > MAX_RECENT_STATES) this.#recent.shift()
   }
 
   /**
@@ -145,16 +145,16 @@ export class Trail {
     if (!target.ok) return null
     const { height, hash } = target.value.state
     const known = [...this.#steps, ...this.#recent].filter(({ state }) => state.height < height || equalBytes(state.hash, hash))
-    const way = [...this.#first]
+    const path = [...this.#first]
     for (let at = this.#start; !equalBytes(at.hash, hash);) {
-      if (linkStateHeader(at, target.value).ok) return [...way, header]
-      const next = known.filter(other => linkStateHeader(at, other).ok).reduce<Inspected | null>(farther, null)
+      if (linkStateHeader(at, target.value).ok) return [...path, header]
+      const next = known.filter(other => linkStateHeader(at, other).ok).reduce<InspectedHeader | null>(higher, null)
       if (next === null) return null
-      way.push(next.header)
+      path.push(next.header)
       at = next.state
     }
-    return way
+    return path
   }
 }
 
-const farther = (a: Inspected | null, b: Inspected): Inspected => (a === null || b.state.height > a.state.height ? b : a)
+const higher = (a: InspectedHeader | null, b: InspectedHeader): InspectedHeader => (a === null || b.state.height > a.state.height ? b : a)

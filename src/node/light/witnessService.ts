@@ -2,7 +2,7 @@
 import { toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { MAX_WITNESS_REPLY } from '../../core/limits'
-import { placedAt } from '../../core/proof/blockWitness'
+import { blockHashSubject } from '../../core/proof/blockWitness'
 import { prove } from '../../core/proof/prove'
 import { BlockWitness, PackedBlockWitness } from '../../core/proof/witnessSchema'
 import type { WitnessRequest } from '../../core/proof/witnessSchema'
@@ -22,21 +22,21 @@ const FRAME_BYTES = 64
  * block is newer than the newest provable state), `state-gone` (the parent's state is no longer in
  * memory), `too-old` or `too-large`.
  */
-function madeFor({ tree, rules, networkId, light }: NodeCore, { hash: [hash], height }: WitnessRequest): Result<BlockWitness> {
-  const shown = light.shown()
-  if (shown === null) return fail('nothing-final', 'this node has no certified state yet')
+function buildWitness({ tree, rules, networkId, light }: NodeCore, { hash: [hash], height }: WitnessRequest): Result<BlockWitness> {
+  const provable = light.provableState()
+  if (provable === null) return fail('nothing-final', 'this node has no certified state yet')
   const isFinal = (entry: BlockEntry): boolean => entry === tree.final || tree.isAncestor(entry, tree.final)
   const entry = hash === undefined ? tree.at(height).find(isFinal) : tree.get(toHex(hash))
   if (entry === undefined || entry.height === 0 || !isFinal(entry)) return fail('unknown-block', 'this node has no such final block in memory')
-  if (entry.height > shown.entry.height) return fail('not-yet', 'the block is newer than the newest certified state')
+  if (entry.height > provable.entry.height) return fail('not-yet', 'the block is newer than the newest certified state')
   const parent = tree.get(entry.parent)
-  const before = parent?.state ?? (parent === undefined ? null : tree.states.get(parent.header.stateRoot))
-  if (parent === undefined || before === null || entry.transactions === null) return fail('state-gone', 'the state before this block is no longer in memory')
-  const subject = placedAt(entry.height, entry === shown.entry)
-  const proof = prove(networkId, shown.header, shown.entry.state!, subject, () => null)
+  const parentState = parent?.state ?? (parent === undefined ? null : tree.states.get(parent.header.stateRoot))
+  if (parent === undefined || parentState === null || entry.transactions === null) return fail('state-gone', 'the state before this block is no longer in memory')
+  const subject = blockHashSubject(entry.height, entry === provable.entry)
+  const proof = prove(networkId, provable.header, provable.entry.state!, subject, () => null)
   if (!proof.ok) return proof
   const block = wholeBlock(entry)
-  const witness = makeWitness(rules, before, block)
+  const witness = makeWitness(rules, parentState, block)
   if (!witness.ok) return witness
   return ok({ proof: proof.value, parent: parent.height === 0 ? [] : [parent.header], block, witness: witness.value })
 }
@@ -48,15 +48,15 @@ const fits = (bytes: number): boolean => bytes <= MAX_WITNESS_REPLY - FRAME_BYTE
 /**
  * Returns a block with its unpacked witness, or `too-large` if they do not fit into one message.
  */
-export function witnessOf(core: NodeCore, asked: WitnessRequest): Result<BlockWitness> {
-  const made = madeFor(core, asked)
-  return made.ok && !fits(BlockWitness.value_serializedSize(made.value)) ? TOO_LARGE : made
+export function witnessOf(core: NodeCore, request: WitnessRequest): Result<BlockWitness> {
+  const built = buildWitness(core, request)
+  return built.ok && !fits(BlockWitness.value_serializedSize(built.value)) ? TOO_LARGE : built
 }
 
-function packedWitnessOf(core: NodeCore, asked: WitnessRequest): Result<PackedBlockWitness> {
-  const made = madeFor(core, asked)
-  if (!made.ok) return made
-  const packed = { ...made.value, witness: packWitness(made.value.witness) }
+function packedWitnessOf(core: NodeCore, request: WitnessRequest): Result<PackedBlockWitness> {
+  const built = buildWitness(core, request)
+  if (!built.ok) return built
+  const packed = { ...built.value, witness: packWitness(built.value.witness) }
   return fits(PackedBlockWitness.value_serializedSize(packed)) ? ok(packed) : TOO_LARGE
 }
 
@@ -64,8 +64,8 @@ function packedWitnessOf(core: NodeCore, asked: WitnessRequest): Result<PackedBl
  * Returns the encoded reply to a witness request.
  * @param packed whether the peer asked for the packed format
  */
-export function witnessReply(core: NodeCore, asked: WitnessRequest, packed: boolean): Uint8Array {
-  return packed ? encodeMessage('packedWitnessReply', replyOf(packedWitnessOf(core, asked))) : encodeMessage('witnessReply', replyOf(witnessOf(core, asked)))
+export function witnessReply(core: NodeCore, request: WitnessRequest, packed: boolean): Uint8Array {
+  return packed ? encodeMessage('packedWitnessReply', replyOf(packedWitnessOf(core, request))) : encodeMessage('witnessReply', replyOf(witnessOf(core, request)))
 }
 
 function replyOf<T>(found: Result<T>): { found: T[]; code: Uint8Array } {

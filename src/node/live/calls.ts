@@ -8,7 +8,7 @@ import type { Failure } from '../../core/result'
 const STOPPED = fail('stopped', 'this node has stopped')
 const BUSY = fail('busy', 'too many calls are pending')
 
-export class Calls {
+export class PendingCalls {
   readonly #open = new Map<number, (answer: unknown) => void>()
   #next = 1
   #ended = false
@@ -20,13 +20,13 @@ export class Calls {
    * Opens a call, which resolves when `answer` is called with its id.
    * @param start receives the call's id and starts the work
    */
-  ask<T>(begin: (id: number) => void): Promise<T | Failure> {
+  ask<T>(start: (id: number) => void): Promise<T | Failure> {
     if (this.#ended) return Promise.resolve(STOPPED)
     if (this.#open.size >= this.limit) return Promise.resolve(BUSY)
     const id = this.#next++
     return new Promise(resolve => {
       this.#open.set(id, answer => resolve(answer as T))
-      begin(id)
+      start(id)
     })
   }
 
@@ -40,7 +40,7 @@ export class Calls {
    * Resolves a call with the result of `work`. If `work` rejects, the call resolves with a failure
    * that uses the error's code, if it has one.
    */
-  answerBy(id: number, work: Promise<unknown>): void {
+  answerWith(id: number, work: Promise<unknown>): void {
     void work.then(
       done => this.answer(id, done),
       (error: unknown) => this.answer(id, fail((error as { code?: string }).code ?? 'unexpected', String(error)))
@@ -51,8 +51,8 @@ export class Calls {
    * Runs `work` as a tracked call, so that it counts towards the limit and resolves early if the
    * node stops.
    */
-  during<T>(work: () => Promise<T>): Promise<T | Failure> {
-    return this.ask(id => this.answerBy(id, work()))
+  track<T>(work: () => Promise<T>): Promise<T | Failure> {
+    return this.ask(id => this.answerWith(id, work()))
   }
 
   end(): void {

@@ -11,11 +11,11 @@ import type { NodeInfoView } from '../../bridge/views'
 import type { Clock } from '../clock'
 import type { GossipName, ReplyName, RequestName, Verified } from '../messages'
 import { isKeyOf } from '../peerIds'
-import { Ingress, isRefusal } from '../peers/ingress'
-import type { IngressContext, Opened, Refusal } from '../peers/ingress'
+import { Ingress, isRejection } from '../peers/ingress'
+import type { IngressContext, OpenedMessage, Rejection } from '../peers/ingress'
 import type { PeerId, Topic, Verdict } from '../ports'
 
-export class Door {
+export class InboundVerifier {
   readonly verdicts: NodeInfoView['verdicts'] = { accept: 0, ignore: 0, reject: 0, reasons: {} }
   readonly #ingress: Ingress
 
@@ -27,23 +27,23 @@ export class Door {
     this.#ingress = new Ingress(context)
   }
 
-  gossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Refusal> {
+  gossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
     return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), this.clock.now()))
   }
 
-  request(from: PeerId, bytes: Uint8Array): Promise<Verified<MessageOf<RequestName>> | Refusal> {
+  request(from: PeerId, bytes: Uint8Array): Promise<Verified<MessageOf<RequestName>> | Rejection> {
     return this.#admit(this.#ingress.openRequest(from, bytes, this.clock.now()))
   }
 
-  async reply(from: PeerId, asked: RequestName, bytes: Uint8Array): Promise<Result<Verified<MessageOf<ReplyName>>>> {
-    const message = await this.#admit(this.#ingress.openReply(asked, bytes))
-    if (isRefusal(message)) return fail('bad-reply', message.code)
+  async reply(from: PeerId, requestName: RequestName, bytes: Uint8Array): Promise<Result<Verified<MessageOf<ReplyName>>>> {
+    const message = await this.#admit(this.#ingress.openReply(requestName, bytes))
+    if (isRejection(message)) return fail('bad-reply', message.code)
     return message.kind === 'helloReply' && !isKeyOf(from, message.value.publicKey) ? fail('bad-reply', 'foreign-key') : ok(message)
   }
 
-  async #admit<N extends Message['kind']>(opened: Opened<N> | Refusal): Promise<Verified<MessageOf<N>> | Refusal> {
-    const message = isRefusal(opened) ? opened : this.#ingress.admit(opened, await this.verifier.verifyAll(opened.checks))
-    if (isRefusal(message)) this.count(message.verdict, message.code)
+  async #admit<N extends Message['kind']>(opened: OpenedMessage<N> | Rejection): Promise<Verified<MessageOf<N>> | Rejection> {
+    const message = isRejection(opened) ? opened : this.#ingress.admit(opened, await this.verifier.verifyAll(opened.checks))
+    if (isRejection(message)) this.count(message.verdict, message.code)
     return message
   }
 

@@ -5,16 +5,16 @@ import { decode } from '../../core/codec'
 import { Transaction } from '../../core/schema'
 import { transactionId } from '../../core/signing'
 import { messageBytes } from '../../core/wire'
-import type { Door } from './door'
+import type { InboundVerifier } from './door'
 import type { Effect, Input } from '../messages'
-import { isRefusal } from '../peers/ingress'
+import { isRejection } from '../peers/ingress'
 import { apiFailure } from '../wishes/refusals'
 
 /**
  * The peer id used for all senders that are not peers. Together they share the rate limit of one
  * peer.
  */
-const VISITORS = 'visitors'
+const EXTERNAL_SENDER_ID = 'visitors'
 
 /**
  * Validates an encoded transaction as if a peer had gossiped it, and publishes it if the node
@@ -22,19 +22,19 @@ const VISITORS = 'visitors'
  * @param input passes a message to the node's core
  * @param publish gossips a message to peers
  */
-export async function handIn(
+export async function submitSignedTransaction(
   bytes: Uint8Array,
-  door: Door,
+  inbound: InboundVerifier,
   input: (message: Extract<Input, { type: 'gossip' }>) => readonly Effect[],
-  tell: (message: Uint8Array) => void
+  publish: (message: Uint8Array) => void
 ): Promise<ApiResult<{ id: string }>> {
-  const read = decode(Transaction, bytes)
-  if (!read.ok) return apiFailure(read)
-  const gossip = messageBytes({ kind: 'transaction', value: read.value })
-  const message = await door.gossip(VISITORS, 'tx', gossip)
-  if (isRefusal(message)) return apiFailure({ ok: false, code: message.code, detail: '' })
-  const verdict = input({ type: 'gossip', from: VISITORS, message }).find(effect => effect.type === 'verdict')
+  const decoded = decode(Transaction, bytes)
+  if (!decoded.ok) return apiFailure(decoded)
+  const gossip = messageBytes({ kind: 'transaction', value: decoded.value })
+  const message = await inbound.gossip(EXTERNAL_SENDER_ID, 'tx', gossip)
+  if (isRejection(message)) return apiFailure({ ok: false, code: message.code, detail: '' })
+  const verdict = input({ type: 'gossip', from: EXTERNAL_SENDER_ID, message }).find(effect => effect.type === 'verdict')
   if (verdict?.verdict !== 'accept') return apiFailure({ ok: false, code: verdict?.code ?? 'stopped', detail: '' })
-  tell(gossip)
-  return { ok: true, value: { id: toHex(transactionId(read.value)) } }
+  publish(gossip)
+  return { ok: true, value: { id: toHex(transactionId(decoded.value)) } }
 }

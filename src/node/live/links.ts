@@ -3,9 +3,9 @@ import type { PeerView } from '../../bridge/views'
 import type { PeerBook } from '../peers/peerBook'
 import type { LinkTransport, PeerId, PeerLink } from '../ports'
 
-const BEST_FIRST: readonly LinkTransport[] = ['webrtc', 'tab', 'websocket', 'relayed']
+const TRANSPORT_PREFERENCE: readonly LinkTransport[] = ['webrtc', 'tab', 'websocket', 'relayed']
 
-export class Links {
+export class PeerLinks {
   /** The best link to each peer. */
   #best: readonly PeerLink[] = []
   cut: readonly PeerId[] = []
@@ -15,11 +15,11 @@ export class Links {
    * @param links all current links in any order, possibly several per peer
    * @returns the distinct peers
    */
-  take(links: readonly PeerLink[]): PeerId[] {
+  update(links: readonly PeerLink[]): PeerId[] {
     const best = new Map<PeerId, PeerLink>()
     for (const link of links) {
       const known = best.get(link.peerId)
-      if (known === undefined || BEST_FIRST.indexOf(link.transport) < BEST_FIRST.indexOf(known.transport)) best.set(link.peerId, link)
+      if (known === undefined || TRANSPORT_PREFERENCE.indexOf(link.transport) < TRANSPORT_PREFERENCE.indexOf(known.transport)) best.set(link.peerId, link)
     }
     this.#best = [...best.values()]
     return [...best.keys()]

@@ -9,7 +9,7 @@ import { createGenesis } from '../../core/genesis'
 import { Genesis } from '../../core/schema'
 import { TEST_TIME } from '../../core/testing/network'
 import { encodeMessage, MESSAGES } from '../../core/wire'
-import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MemoryStore } from '../../platform/memoryStore'
 import { LightRuntime } from '../light/lightRuntime'
 import { RequestError, StoreError } from '../ports'
@@ -18,7 +18,7 @@ import { NodeRuntime } from '../runtime'
 import type { RuntimeOptions } from '../runtime'
 import { Hub, TestClock } from '../testing/live'
 
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
 const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 const publicKeyAt = (index: number): Uint8Array => createSigner(secretOf(index), nodeFastSign).publicKey
@@ -66,10 +66,10 @@ class LiveRoom {
 const FOUNDERS = 2
 const GUEST = FOUNDERS
 /** The proof subject of a transaction that no node has, so proving it queries every peer. */
-const NOWHERE = `transaction/${'11'.repeat(32)}/0`
+const UNKNOWN_TRANSACTION = `transaction/${'11'.repeat(32)}/0`
 const TRANSFER = { kind: 'transfer', to: toHex(publicKeyAt(0)), amount: '5' } as const
 /** Longer than the delivery time of any message, and shorter than any node timer. */
-const ON_ITS_WAY_MS = 50
+const DELIVERY_MS = 50
 
 /**
  * The guest's network adapter, with optional overrides. It exposes the handlers that the node
@@ -117,11 +117,11 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       const { network } = new GuestNetwork(room, inner => ({ request: (...asked) => (isSilent ? unanswered() : inner.request(...asked)) }))
       const guest = await member({ network })
       isSilent = true
-      const waiting = [guest.prove(NOWHERE), guest.prove(NOWHERE)]
+      const waiting = [guest.prove(UNKNOWN_TRANSACTION), guest.prove(UNKNOWN_TRANSACTION)]
       await vi.waitFor(() => expect(unanswered).toHaveBeenCalledTimes(2), { timeout: 20_000 })
       await guest.halt()
       expect(await Promise.all(waiting)).toEqual([stopped, stopped])
-      expect(await guest.prove(NOWHERE)).toEqual(stopped)
+      expect(await guest.prove(UNKNOWN_TRANSACTION)).toEqual(stopped)
       expect(await guest.checkBlock(3)).toEqual(stopped)
       expect(await guest.submit(TRANSFER)).toEqual(stopped)
       // The last known status is still readable.
@@ -149,7 +149,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       await room.clock.runFor(1)
       for (const node of [...founders, guest]) await node.stop()
       const { finalHeight } = guest.status()
-      await room.clock.runFor(ON_ITS_WAY_MS)
+      await room.clock.runFor(DELIVERY_MS)
       expect(room.clock.waiting).toBe(0)
       expect(guest.status().finalHeight).toBe(finalHeight)
     })
@@ -203,7 +203,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     }))
     for (const node of founders) await node.stop()
     await expect(open({ network })).rejects.toThrow('no port is free')
-    await room.clock.runFor(ON_ITS_WAY_MS)
+    await room.clock.runFor(DELIVERY_MS)
     expect(room.clock.waiting).toBe(0)
   })
 
@@ -304,7 +304,7 @@ describe('a full node', () => {
     await room.clock.runFor(16_000)
     steps.length = 0
     void guest.submit({ kind: 'leave' }).then(({ ok }) => steps.push(ok ? 'told' : 'refused'))
-    await room.clock.runFor(ON_ITS_WAY_MS)
+    await room.clock.runFor(DELIVERY_MS)
     expect(steps).toEqual(['heard', 'told'])
     for (const node of [...founders, guest]) await node.stop()
   })

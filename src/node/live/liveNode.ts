@@ -15,28 +15,28 @@ import { messageBytes } from '../../core/wire'
 import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../bridge/api'
 import type { NodeInfoView, NodeSlices, SignatureCountView, Status, Update } from '../../bridge/views'
 import type { Clock } from '../clock'
-import { StoreKeeper } from '../disk/storeKeeper'
+import { StoreWriter } from '../disk/storeKeeper'
 import type { Input, Intent, SharedEffect } from '../messages'
-import { Deliveries } from '../peers/deliveries'
-import { isRefusal } from '../peers/ingress'
+import { DeliveryCounter } from '../peers/deliveries'
+import { isRejection } from '../peers/ingress'
 import type { IngressContext } from '../peers/ingress'
 import { RequestError } from '../ports'
 import type { Identity, Network, NodeStore, PeerId, PeerLink, Topic, Verdict } from '../ports'
-import type { EventBook } from '../views/eventBook'
-import type { LogBook } from '../views/logBook'
-import { LIVE_BUNCH_MS, LIVE_PACE_MS, Publisher } from '../views/publisher'
-import { NO_SIGNATURES } from '../views/signatures'
-import { Calls } from './calls'
-import { Door } from './door'
-import { Links } from './links'
-import { Pulse } from './pulse'
-import { Requests } from './requests'
+import type { EventFeed } from '../views/eventBook'
+import type { LogBuffer } from '../views/logBook'
+import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from '../views/publisher'
+import { ZERO_SIGNATURE_COUNTS } from '../views/signatures'
+import { PendingCalls } from './calls'
+import { InboundVerifier } from './door'
+import { PeerLinks } from './links'
+import { Ticker } from './pulse'
+import { PeerRequests } from './requests'
 import { Timers } from './timers'
 
 /** The maximum number of peer requests that the node answers concurrently. */
-const MAX_ANSWERS = 64
+const MAX_PENDING_ANSWERS = 64
 /** The maximum number of pending user calls. A server handles calls from many clients. */
-const MAX_WISHES = 256
+const MAX_USER_CALLS = 256
 
 export interface LiveOptions {
   store: NodeStore
@@ -57,62 +57,62 @@ export interface LiveOptions {
 type SharedInput = Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
 
 /** The core and settings that a full or light node supplies to `LiveNode`. */
-export interface Kind<OwnInput, OwnEffect> {
+export interface NodeKind<OwnInput, OwnEffect> {
   handle(input: SharedInput | OwnInput, now: number): (SharedEffect | OwnEffect)[]
   publicKey: Uint8Array
   /** The chain data that ingress needs to validate inbound messages. */
   context: IngressContext
-  events: EventBook
-  log: LogBook
+  events: EventFeed
+  log: LogBuffer
   /** True for an archive, whose store is pruned only when it is full. */
   keepsAll: boolean
-  pulseMs: number
+  beatIntervalMs: number
 }
 
 export abstract class LiveNode<OwnInput, OwnEffect> {
   readonly networkId: string
   readonly genesisBytes: Uint8Array
-  readonly log: LogBook
+  readonly log: LogBuffer
   /** Event counts since the node started, keyed by camelCase name. */
   readonly counters: Record<string, number> = {}
   protected readonly timers: Timers
-  protected readonly door: Door
-  protected readonly requests: Requests
-  protected readonly links = new Links()
-  protected readonly keeper: StoreKeeper
+  protected readonly inbound: InboundVerifier
+  protected readonly requests: PeerRequests
+  protected readonly links = new PeerLinks()
+  protected readonly storeWriter: StoreWriter
   protected readonly publisher: Publisher<Update>
   /** Pending calls from the user. */
-  protected readonly wishes = new Calls(MAX_WISHES)
+  protected readonly userCalls = new PendingCalls(MAX_USER_CALLS)
   /** Requests from peers that this node has not answered yet. */
-  protected readonly answers = new Calls(MAX_ANSWERS)
-  readonly #deliveries = new Deliveries()
-  readonly #pulse: Pulse
-  #end: Promise<void> | null = null
+  protected readonly answers = new PendingCalls(MAX_PENDING_ANSWERS)
+  readonly #deliveries = new DeliveryCounter()
+  readonly #ticker: Ticker
+  #halting: Promise<void> | null = null
 
   protected constructor(
     protected readonly options: LiveOptions,
-    protected readonly kind: Kind<OwnInput, OwnEffect>
+    protected readonly kind: NodeKind<OwnInput, OwnEffect>
   ) {
     const { clock, genesis, network, store, verifier } = options
     this.log = kind.log
     this.networkId = toHex(kind.context.networkId)
     this.genesisBytes = genesis
     this.timers = new Timers(clock)
-    this.door = new Door(kind.context, verifier, clock)
-    this.requests = new Requests(network, this.door)
-    this.keeper = new StoreKeeper(store, this.timers, kind.keepsAll, {
-      say: (what, text) => this.say(what, text),
-      log: text => this.note('warn', 'store', text)
+    this.inbound = new InboundVerifier(kind.context, verifier, clock)
+    this.requests = new PeerRequests(network, this.inbound)
+    this.storeWriter = new StoreWriter(store, this.timers, kind.keepsAll, {
+      notify: (what, text) => this.notify(what, text),
+      log: text => this.writeLog('warn', 'store', text)
     })
     this.publisher = new Publisher(
       { slices: () => this.slices(), eventsSince: seq => kind.events.since(seq), decorate: update => update },
       this.timers,
       LIVE_PACE_MS,
-      LIVE_BUNCH_MS
+      LIVE_MAX_BURST_MS
     )
-    this.#pulse = new Pulse(
+    this.#ticker = new Ticker(
       this.timers,
-      kind.pulseMs,
+      kind.beatIntervalMs,
       () => this.beat(),
       () => this.input({ type: 'tick' })
     )
@@ -122,7 +122,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
    * Starts the network and the ticker. If the network fails to start, halts the node and rejects,
    * leaving the store open.
    */
-  protected async begin(sentence: string): Promise<void> {
+  protected async start(logMessage: string): Promise<void> {
     try {
       await this.options.network.start({
         onGossip: (from, topic, bytes) => this.onGossip(from, topic, bytes),
@@ -133,8 +133,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       await this.halt()
       throw error
     }
-    this.note('info', 'node', sentence)
-    this.#pulse.begin()
+    this.writeLog('info', 'node', logMessage)
+    this.#ticker.start()
     this.input({ type: 'tick' })
   }
 
@@ -152,7 +152,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   // --------------------------------------------------------------------------- inputs and effects
 
   protected input(input: SharedInput | OwnInput): (SharedEffect | OwnEffect)[] {
-    if (this.#end !== null) return []
+    if (this.#halting !== null) return []
     const now = this.timers.now()
     const effects = this.kind.handle(input, now)
     for (const effect of effects) this.#perform(effect, now)
@@ -179,12 +179,12 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       case 'reply':
         return this.answers.answer(shared.id, messageBytes(shared.message))
       case 'wake':
-        return this.#pulse.wakeAt(shared.at)
+        return this.#ticker.wakeAt(shared.at)
       case 'penalise':
-        this.note('warn', 'peer', `${shared.peer.slice(-8)}: ${shared.reason}`)
+        this.writeLog('warn', 'peer', `${shared.peer.slice(-8)}: ${shared.reason}`)
         return this.options.network.penalise(shared.peer, shared.reason)
       case 'submitted':
-        return this.wishes.answer(shared.id, shared.result)
+        return this.userCalls.answer(shared.id, shared.result)
       default:
         return this.perform(effect as OwnEffect, now)
     }
@@ -195,9 +195,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
    * and the message is treated as lost.
    */
   protected publish(topic: Topic, bytes: Uint8Array): void {
-    this.bump('published')
+    this.incrementCounter('published')
     const delivery = (async () => this.options.network.publish(topic, bytes))().catch((error: unknown) => {
-      this.note('warn', 'network', `failed to publish a message of ${bytes.length} bytes: ${String(error)}`)
+      this.writeLog('warn', 'network', `failed to publish a message of ${bytes.length} bytes: ${String(error)}`)
       return { sent: [], failed: this.links.transports().map(({ peerId }) => peerId) }
     })
     this.#deliveries.note(topic, delivery)
@@ -208,27 +208,27 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   async #onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array> {
-    const message = await this.door.request(from, bytes)
-    const answer = isRefusal(message) ? message : await this.answers.ask<Uint8Array>(id => this.input({ type: 'request', id, from, message }))
+    const message = await this.inbound.request(from, bytes)
+    const answer = isRejection(message) ? message : await this.answers.ask<Uint8Array>(id => this.input({ type: 'request', id, from, message }))
     if (answer instanceof Uint8Array) return answer
     throw new RequestError('refused', answer.code)
   }
 
   protected onLinks(links: PeerLink[]): void {
     const local = links.filter(link => link.isLocal).map(link => link.peerId)
-    this.input({ type: 'links', peers: this.links.take(links), ...(local.length > 0 && { local }) })
+    this.input({ type: 'links', peers: this.links.update(links), ...(local.length > 0 && { local }) })
   }
 
   protected beat(): void {
-    void this.keeper.measure(this.publisher.isVisible)
+    void this.storeWriter.measure(this.publisher.isVisible)
     this.publisher.routine()
   }
 
-  protected bump(name: string): void {
+  protected incrementCounter(name: string): void {
     this.counters[name] = (this.counters[name] ?? 0) + 1
   }
 
-  protected note(level: 'info' | 'warn' | 'error', scope: string, text: string): void {
+  protected writeLog(level: 'info' | 'warn' | 'error', scope: string, text: string): void {
     this.log.add(this.timers.now(), level, scope, text)
   }
 
@@ -236,43 +236,43 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   /** The time of the ticker's last beat, in milliseconds since the Unix epoch. */
   get lastTickAt(): number {
-    return this.#pulse.lastBeatAt
+    return this.#ticker.lastBeatAt
   }
 
   get agentId(): string {
     return toHex(agentIdOf(this.kind.publicKey))
   }
 
-  protected get surroundings() {
+  protected get environment() {
     const { identity, network, version } = this.options
     return { peerId: network.peerId, name: identity.name, version, peers: this.links.transports() }
   }
 
   protected info(own: Pick<NodeInfoView, 'validation' | 'light'>): NodeInfoView {
     const { missing = [], network, signatures } = this.options
-    const { verdicts } = this.door
+    const { verdicts } = this.inbound
     return {
       missing,
       ...network.info(),
       verdicts: { ...verdicts, reasons: { ...verdicts.reasons } },
       deliveries: this.#deliveries.view(),
-      worstGapMs: this.#pulse.worstGapMs,
-      signatures: signatures?.() ?? NO_SIGNATURES,
+      worstGapMs: this.#ticker.worstGapMs,
+      signatures: signatures?.() ?? ZERO_SIGNATURE_COUNTS,
       knownRules: RULES_VERSION,
       ...own
     }
   }
 
   /** Runs work for the user. The call resolves when the work finishes or the node stops. */
-  protected async wish<T>(work: () => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
-    const done = await this.wishes.during(work)
+  protected async runUserCall<T>(work: () => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
+    const done = await this.userCalls.track(work)
     return 'detail' in done ? this.explain(done) : done
   }
 
   async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
     const parsed = await this.parse(intent)
     if (!parsed.ok) return parsed
-    const result = await this.wishes.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent: parsed.value }))
+    const result = await this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent: parsed.value }))
     return result.ok ? result : this.explain(result)
   }
 
@@ -291,36 +291,36 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   cut(peers: PeerId[]): void {
     this.links.cut = [...peers]
     this.options.network.cut(peers)
-    this.note('warn', 'network', peers.length === 0 ? 'partition healed: no peers are blocked' : `partitioned from ${peers.length} peers`)
+    this.writeLog('warn', 'network', peers.length === 0 ? 'partition healed: no peers are blocked' : `partitioned from ${peers.length} peers`)
     this.publisher.changed()
   }
 
-  say(kind: 'warning' | 'error' | 'sync', text: string): void {
-    this.kind.events.say({ kind, text }, this.timers.now())
-    this.note(kind === 'sync' ? 'info' : kind === 'error' ? 'error' : 'warn', 'node', text)
+  notify(kind: 'warning' | 'error' | 'sync', text: string): void {
+    this.kind.events.add({ kind, text }, this.timers.now())
+    this.writeLog(kind === 'sync' ? 'info' : kind === 'error' ? 'error' : 'warn', 'node', text)
     this.publisher.changed()
   }
 
   // -------------------------------------------------------------------------------------- shutdown
 
   /** Releases the subclass's resources at the start of shutdown. */
-  protected abstract farewell(): void
+  protected abstract onHalt(): void
 
   /**
    * Stops everything except the store. Pending calls fail with `stopped`, and queued writes are
    * flushed.
    */
   halt(): Promise<void> {
-    return (this.#end ??= this.#halt())
+    return (this.#halting ??= this.#halt())
   }
 
   async #halt(): Promise<void> {
-    this.farewell()
+    this.onHalt()
     this.timers.end()
     this.publisher.stop()
-    for (const calls of [this.wishes, this.answers, this.requests]) calls.end()
-    const written = this.keeper.end()
-    await this.options.network.stop().catch((error: unknown) => this.note('warn', 'network', `failed to stop the network: ${String(error)}`))
+    for (const calls of [this.userCalls, this.answers, this.requests]) calls.end()
+    const written = this.storeWriter.end()
+    await this.options.network.stop().catch((error: unknown) => this.writeLog('warn', 'network', `failed to stop the network: ${String(error)}`))
     await written
   }
 

@@ -6,18 +6,18 @@ import type { Clock } from '../clock'
 /**
  * A gap this long between beats also wakes the core, because its wake-up timer may be just as late.
  */
-const LATE_MS = 2000
+const LATE_BEAT_MS = 2000
 /** Delays are recorded in ten-second buckets that cover the last minute. */
 const GAP_BUCKET_MS = 10_000
 const GAP_BUCKETS = 6
 
-export class Pulse {
+export class Ticker {
   /** The time of the last beat, in milliseconds since the Unix epoch. */
   lastBeatAt: number
   #cancelWake: (() => void) | null = null
   #wakesAt = Infinity
   /** When the current timer fires, which may be earlier than `#wakesAt`. */
-  #ringsAt = Infinity
+  #firesAt = Infinity
   #gaps: number[] = Array.from({ length: GAP_BUCKETS }, () => 0)
   #gapAt: number
 
@@ -27,7 +27,7 @@ export class Pulse {
    */
   constructor(
     readonly clock: Clock,
-    readonly everyMs: number,
+    readonly intervalMs: number,
     readonly beat: () => void,
     readonly wake: () => void
   ) {
@@ -38,17 +38,17 @@ export class Pulse {
    * Runs a beat and schedules the next. Call it once; the beats continue until the clock's timers
    * are cancelled.
    */
-  begin(): void {
+  start(): void {
     const now = this.clock.now()
     const gap = now - this.lastBeatAt
     if (now - this.#gapAt >= GAP_BUCKET_MS) {
       this.#gaps = [0, ...this.#gaps.slice(0, GAP_BUCKETS - 1)]
       this.#gapAt = now
     }
-    this.#gaps[0] = Math.max(this.#gaps[0] ?? 0, gap - this.everyMs)
+    this.#gaps[0] = Math.max(this.#gaps[0] ?? 0, gap - this.intervalMs)
     this.lastBeatAt = now
-    this.clock.after(this.everyMs, () => this.begin())
-    if (gap > LATE_MS) this.wake()
+    this.clock.after(this.intervalMs, () => this.start())
+    if (gap > LATE_BEAT_MS) this.wake()
     this.beat()
   }
 
@@ -59,15 +59,15 @@ export class Pulse {
    */
   wakeAt(at: number): void {
     this.#wakesAt = at
-    if (at >= this.#ringsAt) return
+    if (at >= this.#firesAt) return
     this.#cancelWake?.()
-    this.#ringsAt = at
-    this.#cancelWake = this.clock.after(Math.max(0, at - this.clock.now()), () => this.#ring())
+    this.#firesAt = at
+    this.#cancelWake = this.clock.after(Math.max(0, at - this.clock.now()), () => this.#onTimer())
   }
 
-  #ring(): void {
+  #onTimer(): void {
     const at = this.#wakesAt
-    this.#ringsAt = this.#wakesAt = Infinity
+    this.#firesAt = this.#wakesAt = Infinity
     if (at <= this.clock.now()) this.wake()
     else this.wakeAt(at)
   }

@@ -4,16 +4,16 @@
  */
 import type { Input, RequestName } from '../messages'
 import type { PeerBook } from '../peers/peerBook'
-import type { Question } from '../peers/questions'
+import type { PeerQuestion } from '../peers/questions'
 import type { Network, PeerId } from '../ports'
-import { Calls } from './calls'
-import type { Door } from './door'
+import { PendingCalls } from './calls'
+import type { InboundVerifier } from './door'
 
 /**
  * The initial and minimum request timeout, enough for a 2 MiB range over a slow relayed link. On a
  * slow device or network, the timeout grows to twice the duration of the last request.
  */
-const TIMEOUT_MS = 4000
+const MIN_TIMEOUT_MS = 4000
 /**
  * The maximum request timeout. Without a longer timeout, a slow device or network might never get a
  * reply. The responding peer gives up after 20 s.
@@ -23,19 +23,19 @@ const MAX_TIMEOUT_MS = 16_000
  * The maximum number of pending requests. It covers the core, which also has its own limit, and
  * user queries, which ask one peer at a time.
  */
-const MAX_OPEN = 512
+const MAX_PENDING_REQUESTS = 512
 
 type Answer = Extract<Input, { type: 'reply' }>['result']
 
-export class Requests {
-  readonly #calls = new Calls(MAX_OPEN)
-  #timeoutMs = TIMEOUT_MS
+export class PeerRequests {
+  readonly #calls = new PendingCalls(MAX_PENDING_REQUESTS)
+  #timeoutMs = MIN_TIMEOUT_MS
   /** The total size of the replies received since the node started. */
   bytesRead = 0
 
   constructor(
     readonly network: Pick<Network, 'request'>,
-    readonly door: Door
+    readonly inbound: InboundVerifier
   ) {}
 
   /**
@@ -44,14 +44,14 @@ export class Requests {
    * @returns the decoded and verified reply, or a failure
    */
   ask(to: PeerId, name: RequestName, bytes: Uint8Array): Promise<Answer> {
-    return this.#calls.during(async () => {
-      const asked = this.door.clock.now()
+    return this.#calls.track(async () => {
+      const sentAt = this.inbound.clock.now()
       try {
         const answer = await this.network.request(to, bytes, this.#timeoutMs)
         this.bytesRead += answer.length
-        return await this.door.reply(to, name, answer)
+        return await this.inbound.reply(to, name, answer)
       } finally {
-        this.#timeoutMs = Math.min(MAX_TIMEOUT_MS, Math.max(TIMEOUT_MS, Math.round(2 * (this.door.clock.now() - asked))))
+        this.#timeoutMs = Math.min(MAX_TIMEOUT_MS, Math.max(MIN_TIMEOUT_MS, Math.round(2 * (this.inbound.clock.now() - sentAt))))
       }
     })
   }
@@ -60,9 +60,9 @@ export class Requests {
    * Asks peers one at a time.
    * @returns the first useful answer, or null if no peer gives one
    */
-  async askAround<T>(peers: PeerBook, question: Question<T> | null): Promise<T | null> {
+  async askPeers<T>(peers: PeerBook, question: PeerQuestion<T> | null): Promise<T | null> {
     if (question === null) return null
-    for (const { peer } of peers.all().filter(note => peers.maySend(note.peer))) {
+    for (const { peer } of peers.all().filter(note => peers.isAvailable(note.peer))) {
       const answer = await this.ask(peer, question.name, question.request)
       const found = answer.ok ? question.use(answer.value) : null
       if (found !== null) return found

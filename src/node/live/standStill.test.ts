@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { standStill } from './standStill'
+import { suspendTimers } from './standStill'
 
 it('fires no timers while suspended, and fires each overdue timer once on resume', () => {
   vi.useFakeTimers()
@@ -11,18 +11,18 @@ it('fires no timers while suspended, and fires each overdue timer once on resume
     }
   }
   const { after } = clock
-  const rung = []
-  const goOn = standStill(clock)
-  clock.after(100, () => rung.push('due'))
-  const cancel = clock.after(200, () => rung.push('cancelled'))
-  clock.after(900, () => rung.push('later'))
+  const fired = []
+  const resume = suspendTimers(clock)
+  clock.after(100, () => fired.push('due'))
+  const cancel = clock.after(200, () => fired.push('cancelled'))
+  clock.after(900, () => fired.push('later'))
   vi.advanceTimersByTime(500)
-  expect(rung).toEqual([])
+  expect(fired).toEqual([])
   cancel()
-  goOn()
-  expect(rung).toEqual(['due'])
+  resume()
+  expect(fired).toEqual(['due'])
   expect(clock.after).toBe(after)
   vi.advanceTimersByTime(500)
-  expect(rung).toEqual(['due', 'later'])
+  expect(fired).toEqual(['due', 'later'])
   vi.useRealTimers()
 })

@@ -5,12 +5,12 @@ import type { Clock } from '../clock'
  * Holds back the timers that are set on `clock` from now on.
  * @returns a function that resumes the clock and fires all overdue timers
  */
-export function standStill(clock: Clock): () => void {
-  const usual = { ...clock }
+export function suspendTimers(clock: Clock): () => void {
+  const original = { ...clock }
   let waiting: (() => void)[] | null = []
   clock.after = (ms, callback) => {
     let isCancelled = false
-    const cancel = usual.after(ms, () => {
+    const cancel = original.after(ms, () => {
       if (waiting === null) callback()
       else waiting.push(() => isCancelled || callback())
     })
@@ -20,7 +20,7 @@ export function standStill(clock: Clock): () => void {
     }
   }
   return () => {
-    Object.assign(clock, usual)
+    Object.assign(clock, original)
     const due = waiting ?? []
     waiting = null
     for (const callback of due) callback()

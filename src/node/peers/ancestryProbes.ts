@@ -10,7 +10,7 @@ import { toHex } from '../../core/bytes'
 import type { StateHeader } from '../../core/light/schema'
 import { MAX_RANGE_BLOCKS } from '../../core/limits'
 import { blockHash } from '../../core/signing'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { PeerId } from '../ports'
 
 /** Identifies a range request as a probe. No other request starts at height 0. */
@@ -29,7 +29,7 @@ interface Probe {
 export class AncestryProbes {
   #open: Probe[] = []
 
-  constructor(readonly desk: Desk) {}
+  constructor(readonly context: NodeContext) {}
 
   add(peer: PeerId): void {
     if (!this.isOpen(peer)) this.#open.push({ peer, kind: 'range', id: null, attempts: 0 }, { peer, kind: 'header', id: null, attempts: 0 })
@@ -40,13 +40,13 @@ export class AncestryProbes {
   }
 
   send(): void {
-    const { desk } = this
-    const { height } = desk.tree.final
+    const { context } = this
+    const { height } = context.tree.final
     for (const probe of this.#open) {
       probe.id ??=
         probe.kind === 'range'
-          ? desk.request(probe.peer, 'rangeRequest', { from: height + 1, count: MAX_RANGE_BLOCKS }, { from: PROBE })
-          : desk.request(probe.peer, 'stateHeaderRequest', { above: 0, height })
+          ? context.request(probe.peer, 'rangeRequest', { from: height + 1, count: MAX_RANGE_BLOCKS }, { from: PROBE })
+          : context.request(probe.peer, 'stateHeaderRequest', { above: 0, height })
     }
   }
 
@@ -66,8 +66,8 @@ export class AncestryProbes {
     const probe = this.#open.find(open => open.id === id)
     if (probe === undefined) return false
     this.#open = this.#open.filter(open => open !== probe)
-    const own = header === undefined ? null : this.desk.finalAt(header.header.height)
-    if (own !== null && own !== toHex(blockHash(this.desk.networkId, header!.header))) this.desk.peers.noteConflict(probe.peer)
+    const own = header === undefined ? null : this.context.finalAt(header.header.height)
+    if (own !== null && own !== toHex(blockHash(this.context.networkId, header!.header))) this.context.peers.noteConflict(probe.peer)
     return true
   }
 

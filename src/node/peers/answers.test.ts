@@ -5,7 +5,7 @@ import { RankedRounds } from '../../core/consensus/rankedRounds'
 import { MAX_ROUND_ANNOUNCES, MAX_ROUND_VOTES } from '../../core/limits'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import { addBlock, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from '../../core/testing/network'
-import { unfinalised } from './answers'
+import { buildRoundsReply } from './answers'
 
 const VALIDATORS = 30
 /** One vote short of a quorum. */
@@ -34,7 +34,7 @@ describe('R7: the reply about unfinalised rounds', () => {
 
   it('includes the votes of the current round, however many votes the earlier rounds have', () => {
     expect([tree.final.height, rounds.round]).toEqual([0, 12])
-    const { votes, certificates, announces } = unfinalised(tree, rounds, 0, 13)
+    const { votes, certificates, announces } = buildRoundsReply(tree, rounds, 0, 13)
     expect(votes).toHaveLength(MAX_ROUND_VOTES)
     expect(votes.filter(({ hash }) => toHex(hash) === chain[11]!.hash)).toHaveLength(TOO_FEW)
     expect(certificates.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
@@ -42,10 +42,10 @@ describe('R7: the reply about unfinalised rounds', () => {
   })
 
   it('includes the proposals of the current round, however many proposals the earlier rounds have', () => {
-    const all = unfinalised(tree, rounds, 0, 13).announces
+    const all = buildRoundsReply(tree, rounds, 0, 13).announces
     const at = tree.at.bind(tree)
     const crowd = vi.spyOn(tree, 'at').mockImplementation(height => (height < 12 ? Array.from({ length: 30 }, () => at(height)[0]!) : at(height)))
-    const { announces } = unfinalised(tree, rounds, 0, 13)
+    const { announces } = buildRoundsReply(tree, rounds, 0, 13)
     crowd.mockRestore()
     expect(announces).toHaveLength(MAX_ROUND_ANNOUNCES)
     expect(announces.at(-1)).toEqual(all.at(-1))
@@ -61,14 +61,14 @@ describe('R7: the reply about unfinalised rounds', () => {
     const flood = Array.from({ length: 100 }, (_, i) => ({ ...real, hash: `${i}`, state: null, header: { ...real.header, rank: 0 } }))
     const honest = { ...real, header: { ...real.header, rank: 3 } }
     const crowd = vi.spyOn(tree, 'at').mockImplementation(height => (height === 12 ? [...flood, honest] : at(height)))
-    const { announces } = unfinalised(tree, rounds, 0, 13)
+    const { announces } = buildRoundsReply(tree, rounds, 0, 13)
     crowd.mockRestore()
     expect(announces.some(({ header }) => header.rank === 3)).toBe(true)
     expect(announces.filter(({ header }) => header.height < 12)).toHaveLength(11)
   })
 
   it('is ordered by ascending height, so that parents precede their children', () => {
-    const heights = unfinalised(tree, rounds, 8, 13).votes.map(({ height }) => height)
+    const heights = buildRoundsReply(tree, rounds, 8, 13).votes.map(({ height }) => height)
     expect(heights).toEqual([...heights].sort((a, b) => a - b))
   })
 })

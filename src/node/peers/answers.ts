@@ -7,7 +7,7 @@ import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
 import type { Ballot } from '../../core/consensus/ballot'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
-import { INLINE_BODY_BYTES, KEPT_FINAL_BLOCKS, MAX_BLOCK_BYTES, MAX_ROUND_ANNOUNCES, MAX_ROUND_CERTIFICATES, MAX_ROUND_VOTES } from '../../core/limits'
+import { INLINE_BODY_BYTES, RETAINED_FINAL_BLOCKS, MAX_BLOCK_BYTES, MAX_ROUND_ANNOUNCES, MAX_ROUND_CERTIFICATES, MAX_ROUND_VOTES } from '../../core/limits'
 import { assert } from '../../core/result'
 import { Block, TransactionList } from '../../core/schema'
 import type { Announce, Certificate, Header, RoundsReply, Vote } from '../../core/schema'
@@ -19,7 +19,7 @@ import { subjectsOf } from '../disk/subjects'
  * before the request times out.
  */
 const CHUNKS_REPLY_BYTES = 768 * 1024
-const NOTHING = new Uint8Array(0)
+const NO_BYTES = new Uint8Array(0)
 
 /**
  * Collects the proposals (with their parents' certificates), votes and certificates that this node
@@ -30,32 +30,32 @@ const NOTHING = new Uint8Array(0)
  * the newest down, since each one settles the heights below it. Proposals follow from the lowest
  * up, since each one needs its parent.
  */
-export function unfinalised(tree: BlockTree, rounds: RankedRounds, from: number, top: number): RoundsReply {
+export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: number, top: number): RoundsReply {
   // Nothing below this height is in memory, even if the peer asks for it.
-  const lowest = Math.max(from, tree.final.height - KEPT_FINAL_BLOCKS - 1, 0) + 1
+  const lowest = Math.max(from, tree.final.height - RETAINED_FINAL_BLOCKS - 1, 0) + 1
   const heights = Array.from({ length: Math.max(0, top + 1 - lowest) }, (_, i) => lowest + i)
   const decided = heights.filter(height => height < rounds.round)
-  const others = heights.filter(height => height > rounds.round)
-  const present = heights.filter(height => height === rounds.round)
+  const later = heights.filter(height => height > rounds.round)
+  const current = heights.filter(height => height === rounds.round)
   const votes = new Map<number, Vote[]>()
   const certificates = new Map<number, Certificate[]>()
-  let [voteRoom, certificateRoom] = [MAX_ROUND_VOTES, MAX_ROUND_CERTIFICATES]
-  for (const height of [...present, ...decided.reverse(), ...others]) {
+  let [votesLeft, certificatesLeft] = [MAX_ROUND_VOTES, MAX_ROUND_CERTIFICATES]
+  for (const height of [...current, ...decided.reverse(), ...later]) {
     const record = rounds.peek(height)
     if (record === undefined) continue
-    const proofs = [...(record.finalisation === null ? [] : [record.finalisation]), ...record.notarisations.values()].slice(0, certificateRoom)
-    const cast = mostAgreed([...record.notarise.values(), ...record.finalise.values()], voteRoom)
-    certificateRoom -= proofs.length
-    voteRoom -= cast.length
+    const proofs = [...(record.finalisation === null ? [] : [record.finalisation]), ...record.notarisations.values()].slice(0, certificatesLeft)
+    const cast = selectVotes([...record.notarise.values(), ...record.finalise.values()], votesLeft)
+    certificatesLeft -= proofs.length
+    votesLeft -= cast.length
     certificates.set(height, proofs)
     votes.set(height, cast)
   }
   const announces = new Map<number, Announce[]>()
-  const room = { bytes: 6 * MAX_BLOCK_BYTES, count: MAX_ROUND_ANNOUNCES }
+  const budget = { bytes: 6 * MAX_BLOCK_BYTES, count: MAX_ROUND_ANNOUNCES }
   // The current round may use at most half of the announcements, so that a flood of headers cannot
   // crowd out their ancestors.
-  for (const height of present) announces.set(height, announcesAt(tree, rounds, height, room, MAX_ROUND_ANNOUNCES / 2))
-  for (const height of heights) if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, room, room.count))
+  for (const height of current) announces.set(height, announcesAt(tree, rounds, height, budget, MAX_ROUND_ANNOUNCES / 2))
+  for (const height of heights) if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, budget, budget.count))
   const ascending = <T>(parts: ReadonlyMap<number, T[]>): T[] => heights.flatMap(height => parts.get(height) ?? [])
   return { announces: ascending(announces), votes: ascending(votes), certificates: ascending(certificates) }
 }
@@ -66,22 +66,22 @@ export function unfinalised(tree: BlockTree, rounds: RankedRounds, from: number,
  * rank.
  * @param budget the space left in the reply, which this function reduces
  */
-function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, room: { bytes: number; count: number }, most: number): Announce[] {
+function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, budget: { bytes: number; count: number }, max: number): Announce[] {
   const entries = tree.at(height).filter(entry => entry.invalid === null)
   const votes = rounds.peek(height)?.notarise
-  const isRun = ({ state }: BlockEntry): number => (state === null ? 0 : 1)
+  const executed = ({ state }: BlockEntry): number => (state === null ? 0 : 1)
   const votesFor = ({ hash }: BlockEntry): number => votes?.get(hash)?.size ?? 0
-  const places = Math.min(most, room.count)
+  const limit = Math.min(max, budget.count)
   const chosen =
-    entries.length <= places
+    entries.length <= limit
       ? entries
-      : entries.sort((a, b) => isRun(b) - isRun(a) || votesFor(b) - votesFor(a) || a.header.rank - b.header.rank).slice(0, places)
+      : entries.sort((a, b) => executed(b) - executed(a) || votesFor(b) - votesFor(a) || a.header.rank - b.header.rank).slice(0, limit)
   const announces: Announce[] = []
   for (const entry of chosen.sort((a, b) => a.header.rank - b.header.rank)) {
-    if (room.bytes <= 0) break
+    if (budget.bytes <= 0) break
     const announce = announceOf(tree, rounds, entry)
-    room.bytes -= 512 + (announce.body[0] === undefined ? 0 : INLINE_BODY_BYTES)
-    room.count--
+    budget.bytes -= 512 + (announce.body[0] === undefined ? 0 : INLINE_BODY_BYTES)
+    budget.count--
     announces.push(announce)
   }
   return announces
@@ -91,10 +91,10 @@ function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, room
  * Returns votes grouped by block hash. If there are too many, it prefers the hashes with the most
  * votes, because a Byzantine node can vote for many hashes that no other node supports.
  */
-function mostAgreed(byHash: readonly Ballot[], room: number): Vote[] {
+function selectVotes(byHash: readonly Ballot[], budget: number): Vote[] {
   const all = byHash.reduce((sum, { size }) => sum + size, 0)
-  const chosen = all <= room ? byHash : [...byHash].sort((a, b) => b.size - a.size)
-  return chosen.flatMap(({ votes }) => votes).slice(0, room)
+  const chosen = all <= budget ? byHash : [...byHash].sort((a, b) => b.size - a.size)
+  return chosen.flatMap(({ votes }) => votes).slice(0, budget)
 }
 
 /**
@@ -103,24 +103,24 @@ function mostAgreed(byHash: readonly Ballot[], room: number): Vote[] {
  * @param isRequested false for a broadcast; in families where all proposers announce together, only
  *   the first-ranked one then includes its body
  */
-export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry, asked = true): Announce {
+export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry, isRequested = true): Announce {
   const parent = tree.get(entry.parent)
   const proof = parent === undefined ? null : rounds.parentProof(parent)
   const body = entry.transactions
   // A tentative block keeps its body, because nodes partitioned together with its proposer have no
   // other block.
-  const compact = !asked && entry.height <= rounds.round && entry.header.rank > 0 && parent?.state != null && tree.rules.familyOf(parent.state).compact
+  const compact = !isRequested && entry.height <= rounds.round && entry.header.rank > 0 && parent?.state != null && tree.rules.familyOf(parent.state).compact
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
   return { header: entry.header, signature: entry.signature, parentCertificate: proof === null ? [] : [proof], body: inline ? [body] : [] }
 }
 
 /** Returns as many complete blocks as fit into one reply. */
-export function bodies(entries: readonly (BlockEntry | undefined)[]): Block[] {
-  let room = 4 * MAX_BLOCK_BYTES - 4096
+export function blocksForReply(entries: readonly (BlockEntry | undefined)[]): Block[] {
+  let budget = 4 * MAX_BLOCK_BYTES - 4096
   return entries
     .filter(entry => entry?.transactions != null)
     .map(entry => wholeBlock(entry!))
-    .filter(block => (room -= Block.value_serializedSize(block) + 4) > 0)
+    .filter(block => (budget -= Block.value_serializedSize(block) + 4) > 0)
 }
 
 export function wholeBlock(entry: BlockEntry): Block {
@@ -132,12 +132,12 @@ export function wholeBlock(entry: BlockEntry): Block {
  * Returns as many state chunks as fit into one reply. A chunk that is unknown or does not fit is
  * returned as empty bytes.
  */
-export function chunks(roots: readonly Uint8Array[], chunkOf: (root: string) => Uint8Array | null): Uint8Array[] {
-  let room = CHUNKS_REPLY_BYTES
+export function chunksForReply(roots: readonly Uint8Array[], chunkOf: (root: string) => Uint8Array | null): Uint8Array[] {
+  let budget = CHUNKS_REPLY_BYTES
   return roots.map(root => {
-    const bytes = room > 0 ? chunkOf(toHex(root)) : null
-    room -= bytes?.length ?? 0
-    return bytes ?? NOTHING
+    const bytes = budget > 0 ? chunkOf(toHex(root)) : null
+    budget -= bytes?.length ?? 0
+    return bytes ?? NO_BYTES
   })
 }
 
@@ -145,13 +145,13 @@ export function chunks(roots: readonly Uint8Array[], chunkOf: (root: string) => 
  * Caches stored rows by header object, so that nodes in one process share the row of the same
  * block. The header commits to the body, so it is a sufficient key.
  */
-const rows = new WeakMap<Header, { signature: Uint8Array; row: StoredBlock }>()
+const rowCache = new WeakMap<Header, { signature: Uint8Array; row: StoredBlock }>()
 
 export function storedBlock(entry: BlockEntry): StoredBlock {
   const block = wholeBlock(entry)
-  const known = rows.get(block.header)
+  const known = rowCache.get(block.header)
   if (known?.signature === block.signature) return known.row
   const row = { hash: entry.hash, height: entry.height, bytes: encode(Block, block), subjects: subjectsOf(block) }
-  rows.set(block.header, { signature: block.signature, row })
+  rowCache.set(block.header, { signature: block.signature, row })
   return row
 }

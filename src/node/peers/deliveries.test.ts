@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { Deliveries } from './deliveries'
+import { DeliveryCounter } from './deliveries'
 
 describe('DeliveryCounter', () => {
   it('counts successful sends, failed sends and undelivered messages per topic', async () => {
-    const deliveries = new Deliveries()
+    const deliveries = new DeliveryCounter()
     deliveries.note('announce', Promise.resolve({ sent: ['a', 'b'], failed: ['c'] }))
     deliveries.note('announce', Promise.resolve({ sent: [], failed: ['a', 'b', 'c'] }))
     deliveries.note('vote', Promise.resolve({ sent: ['a'], failed: [] }))
@@ -15,7 +15,7 @@ describe('DeliveryCounter', () => {
   })
 
   it('does not wait for a network that never reports a result', () => {
-    const deliveries = new Deliveries()
+    const deliveries = new DeliveryCounter()
     deliveries.note('announce', new Promise(() => undefined))
     expect(deliveries.view().announce).toEqual({ messages: 1, sent: 0, failed: 0, unheard: 0 })
   })

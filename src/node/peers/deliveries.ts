@@ -6,7 +6,7 @@ import type { DeliveryView } from '../../bridge/views'
 import type { Delivery, Topic } from '../ports'
 import { TOPICS } from '../ports'
 
-export class Deliveries {
+export class DeliveryCounter {
   readonly #counts = new Map<Topic, DeliveryView>(TOPICS.map(topic => [topic, { messages: 0, sent: 0, failed: 0, unheard: 0 }]))
 
   /** Counts the message immediately, and its recipients once the network reports them. */

@@ -5,16 +5,16 @@
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { nextContext, transactionRules } from '../../core/chain/execute'
 import { TX_HEARTBEAT } from '../../core/state/transactions'
-import type { Contact } from './contact'
-import type { Desk } from '../desk'
+import type { PeerContact } from './contact'
+import type { NodeContext } from '../desk'
 import { heartbeatLag } from '../wishes/ownTransactions'
 
-export class HeadWatch {
+export class HeadTracker {
   #stalled = false
 
   constructor(
-    readonly desk: Desk,
-    readonly contact: Contact
+    readonly context: NodeContext,
+    readonly contact: PeerContact
   ) {}
 
   get stalled(): boolean {
@@ -22,18 +22,18 @@ export class HeadWatch {
   }
 
   follow(now: number): void {
-    const { desk } = this
-    const head = desk.rounds.head(now)
-    const before = desk.head
-    desk.head = head
-    if (head !== before && !desk.tree.isAncestor(before, head) && before.height > 0) this.#tellOfReorg(before, head)
-    if (head !== before && head.height > desk.tree.final.height + heartbeatLag(desk.genesis)) this.#dropVoidHeartbeats(head)
-    const stalled = desk.rounds.stalledSince(now) !== null
+    const { context } = this
+    const head = context.rounds.head(now)
+    const before = context.head
+    context.head = head
+    if (head !== before && !context.tree.isAncestor(before, head) && before.height > 0) this.#reportReorg(before, head)
+    if (head !== before && head.height > context.tree.final.height + heartbeatLag(context.genesis)) this.#dropInvalidHeartbeats(head)
+    const stalled = context.rounds.stalledSince(now) !== null
     if (stalled === this.#stalled) return
     this.#stalled = stalled
     const { present, weight } = this.contact.present(now)
-    const height = desk.rounds.round
-    desk.event(stalled ? { kind: 'stalled', height, present, total: weight } : { kind: 'resumed', height })
+    const height = context.rounds.round
+    context.event(stalled ? { kind: 'stalled', height, present, total: weight } : { kind: 'resumed', height })
   }
 
   /**
@@ -43,24 +43,24 @@ export class HeadWatch {
    * block is reorganised away. Left in the mempool, it would stop its sender from sending a new
    * one, and every online agent would appear inactive on the chain.
    */
-  #dropVoidHeartbeats(head: BlockEntry): void {
-    const { mempool, rules } = this.desk
+  #dropInvalidHeartbeats(head: BlockEntry): void {
+    const { mempool, rules } = this.context
     const { check } = transactionRules(rules)
-    const context = nextContext(rules, head.state!, head.hashBytes)
+    const transactionContext = nextContext(rules, head.state!, head.hashBytes)
     mempool.prune(transaction => {
-      const failure = transaction.kind === TX_HEARTBEAT ? check(context, transaction) : null
+      const failure = transaction.kind === TX_HEARTBEAT ? check(transactionContext, transaction) : null
       return failure?.code === 'foreign-heartbeat' || failure?.code === 'stale-heartbeat'
     })
   }
 
-  #tellOfReorg(before: BlockEntry, head: BlockEntry): void {
-    const { tree } = this.desk
+  #reportReorg(before: BlockEntry, head: BlockEntry): void {
+    const { tree } = this.context
     let ancestor: BlockEntry | undefined = before
     while (ancestor !== undefined && !tree.isAncestor(ancestor, head)) ancestor = tree.get(ancestor.parent)
     const ancestorHeight = ancestor?.height ?? tree.final.height
     // A lower head on the same branch means that a stalled round has ended, which is not a
     // reorganisation.
     if (ancestor === head) return
-    this.desk.event({ kind: 'reorg', height: head.height, hash: head.hash, depth: before.height - ancestorHeight, ancestorHeight })
+    this.context.event({ kind: 'reorg', height: head.height, hash: head.hash, depth: before.height - ancestorHeight, ancestorHeight })
   }
 }

@@ -17,83 +17,83 @@ import type { TestNetwork } from '../../core/testing/network'
 import { taggedHash } from '../../core/crypto/hash'
 import { encodeMessage, PROTOCOL_MAJOR } from '../../core/wire'
 import type { MessageOf } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { Ingress, isRefusal } from './ingress'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { Ingress, isRejection } from './ingress'
 import type { Effect, GossipName, Input, ReplyName, Verified } from '../messages'
 import { NodeCore } from '../nodeCore'
-import { NodeTable } from '../testing/table'
+import { TestCluster } from '../testing/table'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 }
 /** The peer ids of the attacker and of an honest peer. */
-const LIAR = '666'
-const FRIEND = '7'
+const ADVERSARY = '666'
+const HONEST_PEER = '7'
 /** The time from a request to its reply. */
 const ROUND_TRIP_MS = 5
 /** The time after which a request counts as unanswered. */
-const SILENCE_MS = 3000
+const TIMEOUT_MS = 3000
 /** A run stops after this many requests, because the node is evidently in a request loop. */
-const MANY_QUESTIONS = 500
+const MAX_REQUESTS = 500
 
 /** A small-order public key. Under ZIP215, one signature by this key is valid for every message. */
-const NOBODY = new Uint8Array(32)
-const FITS_ALL = new Uint8Array(64)
-FITS_ALL[0] = 1
+const SMALL_ORDER_KEY = new Uint8Array(32)
+const UNIVERSAL_SIGNATURE = new Uint8Array(64)
+UNIVERSAL_SIGNATURE[0] = 1
 
 /** A single node whose inputs the test supplies. Its vote records are stored immediately. */
 class Victim {
   readonly core: NodeCore
   now = TEST_TIME
   readonly effects: Effect[] = []
-  questions = 0
+  requestCount = 0
   #wakeAt = TEST_TIME
   /** The number of effects that `run` has processed. */
-  #told = 0
+  #processed = 0
 
   constructor(
     readonly network: TestNetwork,
     self: number,
-    peers: readonly string[] = [LIAR, FRIEND]
+    peers: readonly string[] = [ADVERSARY, HONEST_PEER]
   ) {
     const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(self), name: null }, null, TEST_TIME)
     if (!opened.ok) throw new Error(opened.detail)
     this.core = opened.value
-    this.give({ type: 'links', peers })
+    this.handle({ type: 'links', peers })
   }
 
-  give(input: Input): Effect[] {
+  handle(input: Input): Effect[] {
     const effects = this.core.handle(input, this.now)
     this.effects.push(...effects)
     for (const effect of effects) {
       if (effect.type === 'wake') this.#wakeAt = effect.at
-      if (effect.type === 'store') this.give({ type: 'stored', row: effect.row, outcome: { ok: true } })
+      if (effect.type === 'store') this.handle({ type: 'stored', row: effect.row, outcome: { ok: true } })
     }
     return effects
   }
 
-  hear<N extends GossipName>(kind: N, value: MessageOf<N>['value'], from = LIAR): Effect[] {
-    return this.give({ type: 'gossip', from, message: { kind, value } as unknown as Verified<MessageOf<GossipName>> })
+  receiveGossip<N extends GossipName>(kind: N, value: MessageOf<N>['value'], from = ADVERSARY): Effect[] {
+    return this.handle({ type: 'gossip', from, message: { kind, value } as unknown as Verified<MessageOf<GossipName>> })
   }
 
   /** Answers one of this node's pending requests. */
   answer<N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): Effect[] {
-    return this.give({ type: 'reply', id, from, result: ok({ kind, value } as unknown as Verified<MessageOf<ReplyName>>) })
+    return this.handle({ type: 'reply', id, from, result: ok({ kind, value } as unknown as Verified<MessageOf<ReplyName>>) })
   }
 
   /** Advances the node's clock and passes each request that it makes to `reply`. */
   run(ms: number, reply: (request: Extract<Effect, { type: 'request' }>) => void = () => undefined): void {
     const until = this.now + ms
     for (;;) {
-      while (this.#told < this.effects.length) {
-        const effect = this.effects[this.#told++]!
+      while (this.#processed < this.effects.length) {
+        const effect = this.effects[this.#processed++]!
         if (effect.type !== 'request') continue
-        if (++this.questions > MANY_QUESTIONS) return
+        if (++this.requestCount > MAX_REQUESTS) return
         this.now += ROUND_TRIP_MS
         reply(effect)
       }
       if (this.#wakeAt > until) break
       this.now = Math.max(this.now + 1, this.#wakeAt)
-      this.give({ type: 'tick' })
+      this.handle({ type: 'tick' })
     }
     this.now = Math.max(this.now, until)
   }
@@ -118,7 +118,7 @@ function chainOf(network: TestNetwork, length: number): BlockEntry[] {
 }
 
 /** Returns a copy of a block that is validly signed by a key with no right to propose it. */
-function usurped(network: TestNetwork, block: BlockEntry, number: number): BlockEntry {
+function withForeignProposer(network: TestNetwork, block: BlockEntry, number: number): BlockEntry {
   const signer = signerAt(number)
   const header = { ...block.header, proposer: signer.publicKey }
   const hash = blockHash(network.networkId, header)
@@ -128,19 +128,19 @@ function usurped(network: TestNetwork, block: BlockEntry, number: number): Block
 describe('recovery checkpoints', () => {
   function anchorBy(network: TestNetwork, block: BlockEntry, sender: Uint8Array): Transaction {
     const payload = encode(ReanchorPayload, { height: block.height, hash: block.hashBytes, validators: [{ publicKey: signerAt(66).publicKey, weight: 1 }] })
-    return { kind: TX_REANCHOR, sender, nonce: 0, fee: 0n, payload, signature: FITS_ALL }
+    return { kind: TX_REANCHOR, sender, nonce: 0, fee: 0n, payload, signature: UNIVERSAL_SIGNATURE }
   }
 
   it('R9: rejects a checkpoint from the all-zero key in a room without an authority', () => {
     const network = createNetwork(4, PARAMETERS)
     const [block] = chainOf(network, 1) as [BlockEntry]
-    const anchor = anchorBy(network, block, NOBODY)
+    const anchor = anchorBy(network, block, SMALL_ORDER_KEY)
     // Confirm that the signature verifies, so that only the authority rule can reject the
     // checkpoint.
-    expect(verifier.verify({ publicKey: NOBODY, message: transactionBytes(network.networkId, anchor), signature: FITS_ALL })).toBe(true)
+    expect(verifier.verify({ publicKey: SMALL_ORDER_KEY, message: transactionBytes(network.networkId, anchor), signature: UNIVERSAL_SIGNATURE })).toBe(true)
     const victim = new Victim(network, 1)
-    victim.hear('announce', announceOf(block))
-    victim.hear('transaction', anchor)
+    victim.receiveGossip('announce', announceOf(block))
+    victim.receiveGossip('transaction', anchor)
     expect(victim.core.tree.final.height, 'the checkpoint finalised nothing').toBe(0)
     expect(victim.core.rounds.setAt(2)!.weights.size, 'the validator set is unchanged').toBe(4)
   })
@@ -167,12 +167,12 @@ describe('catching up', () => {
   })
 
   it('requests a body from its announcer first, and then from the other peers in turn', () => {
-    const crowd = [...Array.from({ length: 8 }, (_, i) => `peer ${i}`), FRIEND, LIAR]
-    for (const maker of [LIAR, FRIEND]) {
+    const crowd = [...Array.from({ length: 8 }, (_, i) => `peer ${i}`), HONEST_PEER, ADVERSARY]
+    for (const announcer of [ADVERSARY, HONEST_PEER]) {
       const victim = new Victim(network, 3, crowd)
-      victim.hear('announce', { ...announceOf(chain[0]!), body: [] }, maker)
-      expect(victim.asked('bodiesRequest').map(({ to }) => to)).toEqual([maker])
-      for (let answered = 0; victim.asked('bodiesRequest').length > answered && answered < MANY_QUESTIONS; answered++) {
+      victim.receiveGossip('announce', { ...announceOf(chain[0]!), body: [] }, announcer)
+      expect(victim.asked('bodiesRequest').map(({ to }) => to)).toEqual([announcer])
+      for (let answered = 0; victim.asked('bodiesRequest').length > answered && answered < MAX_REQUESTS; answered++) {
         const { id, to } = victim.asked('bodiesRequest')[answered]!
         victim.answer(id, to, 'bodiesReply', { blocks: to === 'peer 5' ? [block(chain[0]!)] : [] })
       }
@@ -187,7 +187,7 @@ describe('catching up', () => {
    * Runs a node from genesis with two peers that claim to be ahead. The honest peer answers range
    * requests correctly, and `adversaryReply` answers for the Byzantine peer.
    */
-  function catchUp(lie: (victim: Victim, request: Extract<Effect, { type: 'request' }>) => void): Victim {
+  function catchUp(adversaryReply: (victim: Victim, request: Extract<Effect, { type: 'request' }>) => void): Victim {
     const victim = new Victim(network, 3)
     // Advance the clock so that no block has a timestamp in the future.
     victim.now = chain.at(-1)!.header.timestamp
@@ -198,7 +198,7 @@ describe('catching up', () => {
         message: { kind }
       } = request
       if (kind === 'helloRequest') {
-        victim.answer(id, to, 'helloReply', hello(signerAt(to === LIAR ? 66 : 0).publicKey, to === LIAR ? 1_000_000 : 8))
+        victim.answer(id, to, 'helloReply', hello(signerAt(to === ADVERSARY ? 66 : 0).publicKey, to === ADVERSARY ? 1_000_000 : 8))
       } else if (kind === 'roundsRequest') victim.answer(id, to, 'roundsReply', { announces: [], votes: [], certificates: [] })
       else if (kind === 'bodiesRequest') victim.answer(id, to, 'bodiesReply', { blocks: [] })
       // Neither peer has a snapshot: eight blocks are too few for one, and the Byzantine peer has
@@ -206,7 +206,7 @@ describe('catching up', () => {
       else if (kind === 'stateHeaderRequest') victim.answer(id, to, 'stateHeaderReply', { headers: [] })
       else if (kind === 'manifestRequest') victim.answer(id, to, 'manifestReply', { headers: [], blocks: [], manifest: new Uint8Array(0) })
       else if (kind === 'rangeRequest') {
-        if (to === LIAR) lie(victim, request)
+        if (to === ADVERSARY) adversaryReply(victim, request)
         else victim.answer(id, to, 'rangeReply', range(victim.core.tree.final.height + 1, 8))
       }
     })
@@ -214,19 +214,19 @@ describe('catching up', () => {
   }
 
   it.each([
-    ['a certificate signed by non-validators', (victim: Victim, id: number) => victim.answer(id, LIAR, 'rangeReply', range(1, 4, strangers))],
-    ['nothing', (victim: Victim, id: number) => victim.answer(id, LIAR, 'rangeReply', { blocks: [], certificate: [] })],
+    ['a certificate signed by non-validators', (victim: Victim, id: number) => victim.answer(id, ADVERSARY, 'rangeReply', range(1, 4, strangers))],
+    ['nothing', (victim: Victim, id: number) => victim.answer(id, ADVERSARY, 'rangeReply', { blocks: [], certificate: [] })],
     [
       'no reply',
       (victim: Victim, id: number) => {
-        victim.now += SILENCE_MS
-        return victim.give({ type: 'reply', id, from: LIAR, result: { ok: false, code: 'timeout', detail: '' } })
+        victim.now += TIMEOUT_MS
+        return victim.handle({ type: 'reply', id, from: ADVERSARY, result: { ok: false, code: 'timeout', detail: '' } })
       }
     ]
   ])('L3: catches up from honest peers when one peer claims a false height and sends %s', (_, answer) => {
     const victim = catchUp((node, { id }) => void answer(node, id))
     expect(victim.core.tree.final.height).toBe(8)
-    expect(victim.asked('rangeRequest').filter(({ to }) => to === LIAR).length).toBeLessThan(12)
+    expect(victim.asked('rangeRequest').filter(({ to }) => to === ADVERSARY).length).toBeLessThan(12)
   })
 
   it('L3: catches up from honest peers when one peer keeps sending blocks that are already final', () => {
@@ -234,7 +234,7 @@ describe('catching up', () => {
     const victim = catchUp((node, { id }) => {
       // The range is useful the first time, and the peer then repeats it.
       shown++
-      node.answer(id, LIAR, 'rangeReply', range(1, 2))
+      node.answer(id, ADVERSARY, 'rangeReply', range(1, 2))
     })
     expect(victim.core.tree.final.height).toBe(8)
     expect(shown).toBeLessThan(12)
@@ -243,8 +243,8 @@ describe('catching up', () => {
   it('is not considered behind, which would delay its heartbeat, when one of three peers claims a false height', () => {
     const victim = new Victim(createNetwork(4, { ...PARAMETERS, heartbeatTtl: 6 }), 3)
     expect(victim.core.peers.behind(0, () => true)).toBe(0)
-    victim.give({ type: 'links', peers: [LIAR, '1', '2'] })
-    for (const [i, peer] of [LIAR, '1', '2'].entries()) victim.core.peers.noteHello(peer, hello(signerAt(i).publicKey, peer === LIAR ? 1_000_000 : 3), 3)
+    victim.handle({ type: 'links', peers: [ADVERSARY, '1', '2'] })
+    for (const [i, peer] of [ADVERSARY, '1', '2'].entries()) victim.core.peers.noteHello(peer, hello(signerAt(i).publicKey, peer === ADVERSARY ? 1_000_000 : 3), 3)
     expect(victim.core.peers.behind(3, () => true)).toBe(0)
   })
 })
@@ -255,12 +255,12 @@ describe('floods', () => {
     const [first] = chainOf(network, 1) as [BlockEntry]
     const victim = new Victim(network, 3)
     victim.now = TEST_TIME + 2000
-    const junk = Array.from({ length: MAX_PROPOSALS_PER_HEIGHT }, (_, i) => announceOf(usurped(network, first, 1000 + i)))
+    const junk = Array.from({ length: MAX_PROPOSALS_PER_HEIGHT }, (_, i) => announceOf(withForeignProposer(network, first, 1000 + i)))
     victim.run(20_000, ({ id, to, message: { kind } }) => {
       if (kind === 'roundsRequest') victim.answer(id, to, 'roundsReply', { announces: junk.splice(0, MAX_ROUND_ANNOUNCES), votes: [], certificates: [] })
     })
     expect(junk, 'the whole flood was delivered').toEqual([])
-    victim.hear('announce', announceOf(first), FRIEND)
+    victim.receiveGossip('announce', announceOf(first), HONEST_PEER)
     expect(victim.core.tree.get(first.hash)?.state, 'the honest block was accepted and executed').toBeTruthy()
   })
 
@@ -271,7 +271,7 @@ describe('floods', () => {
     const header = { ...first.header, height: 2, parent: new Uint8Array(32).fill(0xee) }
     const hash = blockHash(network.networkId, header)
     const signer = signerAt(0)
-    victim.hear('announce', { header, signature: signer.sign(proposalBytes(network.networkId, hash)), parentCertificate: [], body: [[]] })
+    victim.receiveGossip('announce', { header, signature: signer.sign(proposalBytes(network.networkId, hash)), parentCertificate: [], body: [[]] })
     victim.run(12_000, ({ id, to, message: { kind } }) => {
       if (kind === 'bodiesRequest') victim.answer(id, to, 'bodiesReply', { blocks: [] })
     })
@@ -290,7 +290,7 @@ describe('floods', () => {
       return { header, signature, parentCertificate: [], body: [[]] }
     }
     for (let number = 0; number < 400; number += 4) {
-      for (let i = 0; i < 4; i++) victim.hear('announce', orphan(number + i))
+      for (let i = 0; i < 4; i++) victim.receiveGossip('announce', orphan(number + i))
       victim.run(50, ({ id, to, message: { kind } }) => {
         if (kind === 'bodiesRequest') victim.answer(id, to, 'bodiesReply', { blocks: [] })
       })
@@ -302,7 +302,7 @@ describe('floods', () => {
     const other = { ...first.header, height: 2, parent: taggedHash('nobody', u32le(1000)), proposer: signerAt(1).publicKey }
     const signature = signerAt(1).sign(proposalBytes(network.networkId, blockHash(network.networkId, other)))
     const before = victim.core.orphanCount
-    victim.hear('announce', { header: other, signature, parentCertificate: [], body: [[]] })
+    victim.receiveGossip('announce', { header: other, signature, parentCertificate: [], body: [[]] })
     expect(victim.core.orphanCount).toBe(before + 1)
   })
 
@@ -313,7 +313,7 @@ describe('floods', () => {
     victim.run(20_000)
     expect(victim.core.stalled).toBe(true)
     const before = victim.core.head().height
-    for (const block of chain) victim.hear('announce', announceOf(block))
+    for (const block of chain) victim.receiveGossip('announce', announceOf(block))
     victim.run(2000)
     const head = victim.core.head()
     expect(head.height).toBeGreaterThanOrEqual(before)
@@ -334,7 +334,7 @@ describe('ingress', () => {
   const strangers = Array.from({ length: 100 }, (_, i) => signerAt(2000 + i))
   const [first] = chainOf(network, 1) as [BlockEntry]
   const [a, b, c] = network.signers
-  const open = (topic: 'announce' | 'vote' | 'tx', bytes: Uint8Array) => new Ingress(context).openGossip(LIAR, topic, bytes, messageId(bytes), 0)
+  const open = (topic: 'announce' | 'vote' | 'tx', bytes: Uint8Array) => new Ingress(context).openGossip(ADVERSARY, topic, bytes, messageId(bytes), 0)
 
   it('S3, S10: verifies no signature of a certificate by 100 non-validators, whether in gossip, a proposal or a reply', () => {
     const giant = certificateFor(network, strangers, first, VOTE_NOTARISE)
@@ -343,7 +343,7 @@ describe('ingress', () => {
     expect(open('announce', encodeMessage('announce', announceOf(second, [giant])))).toMatchObject({ code: 'not-a-member' })
     const reply = encodeMessage('roundsReply', { announces: [announceOf(second, [giant])], votes: [], certificates: [giant] })
     const opened = new Ingress(context).openReply('roundsRequest', reply)
-    if (isRefusal(opened)) throw new Error(opened.code)
+    if (isRejection(opened)) throw new Error(opened.code)
     expect(opened.checks, 'only the proposal signature is checked').toHaveLength(1)
     expect(opened.message.value).toMatchObject({ certificates: [], announces: [{ parentCertificate: [] }] })
   })
@@ -353,14 +353,14 @@ describe('ingress', () => {
     const giant = certificateFor(network, strangers, far, VOTE_NOTARISE)
     const reply = encodeMessage('roundsReply', { announces: [], votes: [], certificates: [giant, certificateFor(network, [a!, b!, c!], first)] })
     const opened = new Ingress(context).openReply('roundsRequest', reply)
-    if (isRefusal(opened)) throw new Error(opened.code)
+    if (isRejection(opened)) throw new Error(opened.code)
     expect(opened.checks).toHaveLength(3)
   })
 
   it('rejects every kind of message replayed from another network, because its signature is invalid', () => {
     const other = createNetwork(4, { ...PARAMETERS, name: new Uint8Array(32).fill(9) })
     const [theirs] = chainOf(other, 1) as [BlockEntry]
-    const said: ['announce' | 'vote' | 'tx', Uint8Array][] = [
+    const messages: ['announce' | 'vote' | 'tx', Uint8Array][] = [
       ['announce', encodeMessage('announce', announceOf(theirs))],
       ['announce', encodeMessage('certificate', certificateFor(other, [a!, b!, c!], theirs))],
       [
@@ -375,12 +375,12 @@ describe('ingress', () => {
       ],
       ['tx', encodeMessage('transaction', compose.transfer(other.networkId, a!, 0, b!.publicKey, 5n))]
     ]
-    for (const [topic, bytes] of said) {
-      const door = new Ingress(context)
-      const opened = door.openGossip(LIAR, topic, bytes, messageId(bytes), 0)
-      if (isRefusal(opened)) throw new Error(opened.code)
+    for (const [topic, bytes] of messages) {
+      const ingress = new Ingress(context)
+      const opened = ingress.openGossip(ADVERSARY, topic, bytes, messageId(bytes), 0)
+      if (isRejection(opened)) throw new Error(opened.code)
       expect(opened.checks.length).toBeGreaterThan(0)
-      const admitted = door.admit(
+      const admitted = ingress.admit(
         opened,
         opened.checks.map(check => verifier.verify(check))
       )
@@ -389,29 +389,29 @@ describe('ingress', () => {
   })
 
   it('S1: rejects all messages from another room that has the same validators', () => {
-    const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS })
-    table.run(9000)
+    const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS })
+    cluster.run(9000)
     const victim = new Victim(createNetwork(4, { ...PARAMETERS, name: new Uint8Array(32).fill(9) }), 3, [])
-    const door = new Ingress({
+    const ingress = new Ingress({
       networkId: victim.core.networkId,
       finalHeight: () => victim.core.tree.final.height,
       setAt: height => victim.core.rounds.setAt(height),
       isAgent: key => victim.core.agent(key) !== null
     })
-    let refused = 0
-    for (const { bytes } of table.published) {
+    let rejected = 0
+    for (const { bytes } of cluster.published) {
       for (const topic of ['announce', 'vote', 'tx', 'presence'] as const) {
-        const opened = door.openGossip(LIAR, topic, bytes, messageId(bytes) + topic, table.now)
-        const admitted = isRefusal(opened)
+        const opened = ingress.openGossip(ADVERSARY, topic, bytes, messageId(bytes) + topic, cluster.now)
+        const admitted = isRejection(opened)
           ? opened
-          : door.admit(
+          : ingress.admit(
               opened,
               opened.checks.map(check => verifier.verify(check))
             )
-        expect(isRefusal(admitted)).toBe(true)
-        refused++
+        expect(isRejection(admitted)).toBe(true)
+        rejected++
       }
     }
-    expect(refused).toBeGreaterThan(100)
+    expect(rejected).toBeGreaterThan(100)
   })
 })

@@ -5,16 +5,16 @@ import { encode } from '../../core/codec'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '../../core/limits'
-import { POINTS_OFFSET, REST_BEGINS, VERDICT_APPROVE, VERDICT_REJECT, Vote, VOTE_FINALISE } from '../../core/schema'
+import { POINTS_OFFSET, ABSTENTION_BEGIN, VERDICT_APPROVE, VERDICT_REJECT, Vote, VOTE_FINALISE } from '../../core/schema'
 import type { Opinion, Presence } from '../../core/schema'
-import { blockHash, messageId, presenceBytes, signOpinion, signRest, signTransaction, signVote } from '../../core/signing'
+import { blockHash, messageId, presenceBytes, signOpinion, signAbstention, signTransaction, signVote } from '../../core/signing'
 import { certificateFor, compose, createNetwork, makeBlock, signerAt, voteFor } from '../../core/testing/network'
 import { sampleOf } from '../../core/testing/sample'
 import { encodeMessage, MESSAGES } from '../../core/wire'
 import type { MessageName } from '../../core/wire'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { Ingress, isRefusal, MAX_GOSSIP_BYTES, MESSAGE_COST_BYTES, PEER_BURST_BYTES, PEER_BYTES_PER_SECOND, readGossip, Reading } from './ingress'
-import type { Opened, Refusal } from './ingress'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { Ingress, isRejection, MAX_GOSSIP_BYTES, MESSAGE_COST_BYTES, PEER_BURST_BYTES, PEER_BYTES_PER_SECOND, readGossip, LazyMessage } from './ingress'
+import type { OpenedMessage, Rejection } from './ingress'
 import { REQUEST_NAMES, TOPIC_KINDS } from '../messages'
 import type { GossipName } from '../messages'
 import { TOPICS } from '../ports'
@@ -30,7 +30,7 @@ const [alice, bob, carol, dave] = network.signers as [
 ]
 const stranger = signerAt(99)
 const known = new Set(network.signers.map(({ publicKey }) => toHex(publicKey)))
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 const context = {
   networkId: network.networkId,
@@ -57,12 +57,12 @@ function presenceOf(signer = alice): Presence {
 
 /** @param change field overrides that make the opinion invalid */
 function opinionOf(signer = alice, height = FINAL + 1, change: Partial<Opinion> = {}): Opinion {
-  const thought = { height, hash: new Uint8Array(32).fill(height), verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 12, reasons: [], ...change }
-  return signOpinion(network.networkId, thought, signer)
+  const unsigned = { height, hash: new Uint8Array(32).fill(height), verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 12, reasons: [], ...change }
+  return signOpinion(network.networkId, unsigned, signer)
 }
 
-const restOf = (signer = alice) =>
-  signRest(network.networkId, { what: REST_BEGINS, height: FINAL + 1, until: FINAL + 1, number: 1, about: new Uint8Array(32) }, signer)
+const abstentionOf = (signer = alice) =>
+  signAbstention(network.networkId, { what: ABSTENTION_BEGIN, height: FINAL + 1, until: FINAL + 1, number: 1, about: new Uint8Array(32) }, signer)
 
 const at = (height: number) => ({ height, hashBytes: new Uint8Array(32).fill(height) })
 const VALID: Record<GossipName, { topic: Topic; bytes: Uint8Array }> = {
@@ -72,7 +72,7 @@ const VALID: Record<GossipName, { topic: Topic; bytes: Uint8Array }> = {
   transaction: { topic: 'tx', bytes: encodeMessage('transaction', template.transactions![0]!) },
   presence: { topic: 'presence', bytes: encodeMessage('presence', presenceOf()) },
   opinion: { topic: 'presence', bytes: encodeMessage('opinion', opinionOf()) },
-  rest: { topic: 'rest', bytes: encodeMessage('rest', restOf()) }
+  rest: { topic: 'rest', bytes: encodeMessage('rest', abstentionOf()) }
 }
 const NAMES = Object.keys(VALID) as GossipName[]
 
@@ -83,60 +83,60 @@ beforeEach(() => void (ingress = new Ingress(context)))
 function gossip(
   topic: Topic,
   bytes: Uint8Array,
-  { from = 'peer', now = 0, door = ingress }: { from?: string; now?: number; door?: Ingress } = {}
-): Opened<GossipName>['message'] | Refusal {
-  const opened = door.openGossip(from, topic, bytes, messageId(bytes), now)
-  if (isRefusal(opened)) return opened
-  return door.admit(
+  { from = 'peer', now = 0, receiver = ingress }: { from?: string; now?: number; receiver?: Ingress } = {}
+): OpenedMessage<GossipName>['message'] | Rejection {
+  const opened = receiver.openGossip(from, topic, bytes, messageId(bytes), now)
+  if (isRejection(opened)) return opened
+  return receiver.admit(
     opened,
     opened.checks.map(check => verifier.verify(check))
   )
 }
 
-const refused = (verdict: 'ignore' | 'reject', code: string) => ({ ok: false, verdict, code })
+const rejection = (verdict: 'ignore' | 'reject', code: string) => ({ ok: false, verdict, code })
 
 describe('gossip admission (PROTOCOL §5)', () => {
   it.each(NAMES)('admits a valid %s message', name => {
     const { topic, bytes } = VALID[name]
     const admitted = gossip(topic, bytes)
-    expect(isRefusal(admitted) ? admitted.code : admitted.kind).toBe(name)
+    expect(isRejection(admitted) ? admitted.code : admitted.kind).toBe(name)
   })
 
   it('rejects an oversized message by its length alone', () => {
-    expect(gossip('announce', new Uint8Array(MAX_GOSSIP_BYTES + 1))).toMatchObject(refused('reject', 'too-large'))
+    expect(gossip('announce', new Uint8Array(MAX_GOSSIP_BYTES + 1))).toMatchObject(rejection('reject', 'too-large'))
     const vote = new Uint8Array(MESSAGES.vote.maxBytes + 2)
     vote[0] = MESSAGES.vote.id
-    expect(gossip('vote', vote)).toMatchObject(refused('reject', 'too-large'))
+    expect(gossip('vote', vote)).toMatchObject(rejection('reject', 'too-large'))
   })
 
   it('ignores a duplicate from any peer, even if the first copy was rejected', () => {
     gossip('vote', VALID.vote.bytes)
-    expect(gossip('vote', VALID.vote.bytes)).toMatchObject(refused('ignore', 'duplicate'))
-    expect(gossip('vote', VALID.vote.bytes, { from: 'another' })).toMatchObject(refused('ignore', 'duplicate'))
-    expect(gossip('vote', Uint8Array.of(2))).toMatchObject(refused('reject', 'malformed'))
-    expect(gossip('vote', Uint8Array.of(2))).toMatchObject(refused('ignore', 'duplicate'))
+    expect(gossip('vote', VALID.vote.bytes)).toMatchObject(rejection('ignore', 'duplicate'))
+    expect(gossip('vote', VALID.vote.bytes, { from: 'another' })).toMatchObject(rejection('ignore', 'duplicate'))
+    expect(gossip('vote', Uint8Array.of(2))).toMatchObject(rejection('reject', 'malformed'))
+    expect(gossip('vote', Uint8Array.of(2))).toMatchObject(rejection('ignore', 'duplicate'))
   })
 
   it('rejects malformed, unknown and empty messages', () => {
-    expect(gossip('vote', Uint8Array.of(2, 1, 2, 3))).toMatchObject(refused('reject', 'malformed'))
-    expect(gossip('vote', Uint8Array.of(250))).toMatchObject(refused('reject', 'unknown-kind'))
-    expect(gossip('vote', new Uint8Array(0))).toMatchObject(refused('reject', 'empty'))
+    expect(gossip('vote', Uint8Array.of(2, 1, 2, 3))).toMatchObject(rejection('reject', 'malformed'))
+    expect(gossip('vote', Uint8Array.of(250))).toMatchObject(rejection('reject', 'unknown-kind'))
+    expect(gossip('vote', new Uint8Array(0))).toMatchObject(rejection('reject', 'empty'))
   })
 
   it('rejects a timestamp that would lose precision, because two encodings would decode to one value', () => {
     const { bytes } = VALID.presence
     const copy = bytes.slice()
     new DataView(copy.buffer).setBigUint64(1 + 32, 2n ** 53n + 1n, true)
-    expect(gossip('presence', copy)).toMatchObject(refused('reject', 'malformed'))
+    expect(gossip('presence', copy)).toMatchObject(rejection('reject', 'malformed'))
   })
 
   it('rejects every kind of message on a topic that it does not belong to', () => {
     for (const name of NAMES) {
       for (const topic of TOPICS) {
-        const door = new Ingress(context)
-        const result = gossip(topic, VALID[name].bytes, { door })
-        if (TOPIC_KINDS[topic].includes(name)) expect(isRefusal(result), `${name} on ${topic}`).toBe(false)
-        else expect(result).toMatchObject(refused('reject', 'unexpected-kind'))
+        const receiver = new Ingress(context)
+        const result = gossip(topic, VALID[name].bytes, { receiver })
+        if (TOPIC_KINDS[topic].includes(name)) expect(isRejection(result), `${name} on ${topic}`).toBe(false)
+        else expect(result).toMatchObject(rejection('reject', 'unexpected-kind'))
       }
     }
   })
@@ -152,7 +152,7 @@ describe('gossip admission (PROTOCOL §5)', () => {
         finalHeight: 1,
         finalHash: new Uint8Array(32)
       })
-      for (const topic of TOPICS) expect(gossip(topic, bytes, { door: new Ingress(context) })).toMatchObject(refused('reject', 'unexpected-kind'))
+      for (const topic of TOPICS) expect(gossip(topic, bytes, { receiver: new Ingress(context) })).toMatchObject(rejection('reject', 'unexpected-kind'))
     }
   })
 
@@ -165,75 +165,75 @@ describe('gossip admission (PROTOCOL §5)', () => {
       ['announce', certificate],
       ['announce', announce]
     ] as const) {
-      expect(gossip(topic, make(FINAL))).toMatchObject(refused('ignore', 'below-final'))
-      expect(gossip(topic, make(FINAL + HEIGHT_WINDOW + 1))).toMatchObject(refused('ignore', 'above-window'))
+      expect(gossip(topic, make(FINAL))).toMatchObject(rejection('ignore', 'below-final'))
+      expect(gossip(topic, make(FINAL + HEIGHT_WINDOW + 1))).toMatchObject(rejection('ignore', 'above-window'))
       const edge = gossip(topic, make(FINAL + HEIGHT_WINDOW))
-      expect(isRefusal(edge) ? edge.code : 'admitted').not.toBe('above-window')
-      expect(isRefusal(gossip(topic, make(FINAL + 2)))).toBe(false)
+      expect(isRejection(edge) ? edge.code : 'admitted').not.toBe('above-window')
+      expect(isRejection(gossip(topic, make(FINAL + 2)))).toBe(false)
     }
   })
 
   it('ignores non-validators, unregistered proposers and senders, and heights with an unknown validator set', () => {
-    expect(gossip('vote', encodeMessage('vote', voteFor(network, stranger, at(FINAL + 1))))).toMatchObject(refused('ignore', 'not-a-member'))
-    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 101))))).toMatchObject(refused('ignore', 'unknown-set'))
-    expect(gossip('announce', encodeMessage('announce', announceAt(FINAL + 1, stranger)))).toMatchObject(refused('ignore', 'unknown-proposer'))
-    expect(gossip('presence', encodeMessage('presence', presenceOf(stranger)))).toMatchObject(refused('ignore', 'unknown-sender'))
+    expect(gossip('vote', encodeMessage('vote', voteFor(network, stranger, at(FINAL + 1))))).toMatchObject(rejection('ignore', 'not-a-member'))
+    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 101))))).toMatchObject(rejection('ignore', 'unknown-set'))
+    expect(gossip('announce', encodeMessage('announce', announceAt(FINAL + 1, stranger)))).toMatchObject(rejection('ignore', 'unknown-proposer'))
+    expect(gossip('presence', encodeMessage('presence', presenceOf(stranger)))).toMatchObject(rejection('ignore', 'unknown-sender'))
   })
 
   it('rejects a message that is unsigned, signed by another key or signed for another network', () => {
     const vote = voteFor(network, alice, at(FINAL + 1))
-    expect(gossip('vote', encodeMessage('vote', { ...vote, signature: new Uint8Array(64) }))).toMatchObject(refused('reject', 'bad-signature'))
-    expect(gossip('vote', encodeMessage('vote', { ...vote, voter: bob.publicKey }))).toMatchObject(refused('reject', 'bad-signature'))
+    expect(gossip('vote', encodeMessage('vote', { ...vote, signature: new Uint8Array(64) }))).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(gossip('vote', encodeMessage('vote', { ...vote, voter: bob.publicKey }))).toMatchObject(rejection('reject', 'bad-signature'))
     const elsewhere = signVote(new Uint8Array(32).fill(1), vote, alice)
-    expect(gossip('vote', encodeMessage('vote', elsewhere))).toMatchObject(refused('reject', 'bad-signature'))
+    expect(gossip('vote', encodeMessage('vote', elsewhere))).toMatchObject(rejection('reject', 'bad-signature'))
     const unsigned = template.transactions![0]!
     const foreign = signTransaction(new Uint8Array(32).fill(1), unsigned, alice)
-    expect(gossip('tx', encodeMessage('transaction', foreign))).toMatchObject(refused('reject', 'bad-signature'))
+    expect(gossip('tx', encodeMessage('transaction', foreign))).toMatchObject(rejection('reject', 'bad-signature'))
   })
 
   it('rejects a certificate, announcement or body that contains one invalid signature', () => {
     const certificate = certificateFor(network, [alice, bob, carol], at(FINAL + 1), VOTE_FINALISE)
     certificate.signatures[1] = { ...certificate.signatures[1]!, signature: new Uint8Array(64) }
-    expect(gossip('announce', encodeMessage('certificate', certificate))).toMatchObject(refused('reject', 'bad-signature'))
+    expect(gossip('announce', encodeMessage('certificate', certificate))).toMatchObject(rejection('reject', 'bad-signature'))
     const announce = announceAt(FINAL + 1)
     const forged = { ...template.transactions![0]!, signature: new Uint8Array(64) }
-    expect(gossip('announce', encodeMessage('announce', { ...announce, body: [[forged]] }))).toMatchObject(refused('reject', 'bad-signature'))
-    expect(gossip('announce', encodeMessage('announce', { ...announce, parentCertificate: [certificate] }))).toMatchObject(refused('reject', 'bad-signature'))
+    expect(gossip('announce', encodeMessage('announce', { ...announce, body: [[forged]] }))).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(gossip('announce', encodeMessage('announce', { ...announce, parentCertificate: [certificate] }))).toMatchObject(rejection('reject', 'bad-signature'))
   })
 
   it('rejects an unknown vote kind and certificate signers that are not strictly ascending (S3)', () => {
-    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 1), 3)))).toMatchObject(refused('reject', 'bad-vote-kind'))
+    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 1), 3)))).toMatchObject(rejection('reject', 'bad-vote-kind'))
     expect(gossip('announce', encodeMessage('certificate', certificateFor(network, [alice], at(FINAL + 1), 0)))).toMatchObject(
-      refused('reject', 'bad-vote-kind')
+      rejection('reject', 'bad-vote-kind')
     )
     const certificate = certificateFor(network, [alice, bob, carol], at(FINAL + 1))
     const doubled = { ...certificate, signatures: [certificate.signatures[0]!, ...certificate.signatures] }
-    const turned = { ...certificate, signatures: [...certificate.signatures].reverse() }
-    for (const wrong of [doubled, turned]) expect(gossip('announce', encodeMessage('certificate', wrong))).toMatchObject(refused('reject', 'certificate-order'))
+    const reversed = { ...certificate, signatures: [...certificate.signatures].reverse() }
+    for (const wrong of [doubled, reversed]) expect(gossip('announce', encodeMessage('certificate', wrong))).toMatchObject(rejection('reject', 'certificate-order'))
   })
 
   it('admits an opinion only if it is from a validator, within its window, validly signed and self-consistent (R8)', () => {
     const send = (opinion: Opinion) => gossip('presence', encodeMessage('opinion', opinion))
-    expect(isRefusal(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))), 'a block may be finalised before all opinions arrive').toBe(false)
-    expect(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS))).toMatchObject(refused('ignore', 'below-final'))
-    expect(send(opinionOf(alice, FINAL + HEIGHT_WINDOW + 1))).toMatchObject(refused('ignore', 'above-window'))
-    expect(send(opinionOf(alice, FINAL + 101))).toMatchObject(refused('ignore', 'unknown-set'))
-    expect(send(opinionOf(stranger))).toMatchObject(refused('ignore', 'not-a-member'))
-    expect(send({ ...opinionOf(), agent: bob.publicKey })).toMatchObject(refused('reject', 'bad-signature'))
-    expect(send({ ...opinionOf(), score: POINTS_OFFSET + 13 })).toMatchObject(refused('reject', 'bad-signature'))
-    expect(send(opinionOf(alice, FINAL + 1, { verdict: VERDICT_REJECT }))).toMatchObject(refused('reject', 'bad-opinion'))
+    expect(isRejection(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))), 'a block may be finalised before all opinions arrive').toBe(false)
+    expect(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS))).toMatchObject(rejection('ignore', 'below-final'))
+    expect(send(opinionOf(alice, FINAL + HEIGHT_WINDOW + 1))).toMatchObject(rejection('ignore', 'above-window'))
+    expect(send(opinionOf(alice, FINAL + 101))).toMatchObject(rejection('ignore', 'unknown-set'))
+    expect(send(opinionOf(stranger))).toMatchObject(rejection('ignore', 'not-a-member'))
+    expect(send({ ...opinionOf(), agent: bob.publicKey })).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(send({ ...opinionOf(), score: POINTS_OFFSET + 13 })).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(send(opinionOf(alice, FINAL + 1, { verdict: VERDICT_REJECT }))).toMatchObject(rejection('reject', 'bad-opinion'))
     const twice = { code: 1, points: POINTS_OFFSET }
-    expect(send(opinionOf(alice, FINAL + 1, { reasons: [twice, twice] }))).toMatchObject(refused('reject', 'bad-opinion'))
+    expect(send(opinionOf(alice, FINAL + 1, { reasons: [twice, twice] }))).toMatchObject(rejection('reject', 'bad-opinion'))
     const four = encodeMessage('opinion', opinionOf(alice, FINAL + 1, { reasons: [1, 2, 3, 4].map(code => ({ code, points: 0 })) }))
-    expect(isRefusal(gossip('presence', four)), 'four reasons are allowed').toBe(false)
-    expect(gossip('presence', concat(four, Uint8Array.of(5, 0, 0)))).toMatchObject(refused('reject', 'malformed'))
+    expect(isRejection(gossip('presence', four)), 'four reasons are allowed').toBe(false)
+    expect(gossip('presence', concat(four, Uint8Array.of(5, 0, 0)))).toMatchObject(rejection('reject', 'malformed'))
   })
 
   it('rejects a transaction with an unknown kind or a malformed payload', () => {
     const base = template.transactions![0]!
     const send = (change: object) => gossip('tx', encodeMessage('transaction', signTransaction(network.networkId, { ...base, ...change }, alice)))
-    expect(send({ kind: 77 })).toMatchObject(refused('reject', 'unknown-transaction'))
-    expect(send({ payload: new Uint8Array(3) })).toMatchObject(refused('reject', 'malformed'))
+    expect(send({ kind: 77 })).toMatchObject(rejection('reject', 'unknown-transaction'))
+    expect(send({ payload: new Uint8Array(3) })).toMatchObject(rejection('reject', 'malformed'))
   })
 })
 
@@ -247,7 +247,7 @@ describe('token bucket', () => {
       const bytes = new Uint8Array(length)
       new DataView(bytes.buffer).setUint32(0, i)
       const result = gossip('vote', bytes)
-      if (isRefusal(result) && result.code === 'rate-limited') return i * (length + MESSAGE_COST_BYTES)
+      if (isRejection(result) && result.code === 'rate-limited') return i * (length + MESSAGE_COST_BYTES)
     }
     throw new Error('the token bucket never ran out')
   }
@@ -257,24 +257,24 @@ describe('token bucket', () => {
     expect(spent).toBeLessThanOrEqual(PEER_BURST_BYTES)
     expect(spent + MAX_GOSSIP_BYTES + MESSAGE_COST_BYTES).toBeGreaterThan(PEER_BURST_BYTES)
     const request = encodeMessage('roundsRequest', { from: 1 })
-    const hungry = ingress.openRequest('peer', new Uint8Array(MAX_GOSSIP_BYTES), 0)
-    expect(hungry).toMatchObject(refused('ignore', 'rate-limited'))
-    expect(isRefusal(gossip('presence', VALID.presence.bytes, { from: 'another' }))).toBe(false)
+    const oversized = ingress.openRequest('peer', new Uint8Array(MAX_GOSSIP_BYTES), 0)
+    expect(oversized).toMatchObject(rejection('ignore', 'rate-limited'))
+    expect(isRejection(gossip('presence', VALID.presence.bytes, { from: 'another' }))).toBe(false)
     const needMs = Math.ceil(((MAX_GOSSIP_BYTES + MESSAGE_COST_BYTES) * 1000) / PEER_BYTES_PER_SECOND)
-    expect(isRefusal(gossip('vote', VALID.vote.bytes, { now: needMs }))).toBe(false)
-    expect(isRefusal(ingress.openRequest('peer', request, needMs))).toBe(false)
+    expect(isRejection(gossip('vote', VALID.vote.bytes, { now: needMs }))).toBe(false)
+    expect(isRejection(ingress.openRequest('peer', request, needMs))).toBe(false)
   })
 
   it('admits a rate-limited message that is sent again after the bucket refills', () => {
     // Drain the bucket with large messages first and then with tiny ones.
     for (const length of [MAX_GOSSIP_BYTES, 4]) spendAll(length)
-    expect(gossip('vote', VALID.vote.bytes)).toMatchObject(refused('ignore', 'rate-limited'))
-    expect(isRefusal(gossip('vote', VALID.vote.bytes, { now: 1000 }))).toBe(false)
+    expect(gossip('vote', VALID.vote.bytes)).toMatchObject(rejection('ignore', 'rate-limited'))
+    expect(isRejection(gossip('vote', VALID.vote.bytes, { now: 1000 }))).toBe(false)
   })
 
   it('still admits messages after the clock moves backwards', () => {
     gossip('vote', VALID.vote.bytes, { now: 1000 })
-    expect(isRefusal(gossip('presence', VALID.presence.bytes, { now: -5000 }))).toBe(false)
+    expect(isRejection(gossip('presence', VALID.presence.bytes, { now: -5000 }))).toBe(false)
   })
 })
 
@@ -290,12 +290,12 @@ describe('requests and replies', () => {
   }
 
   it('rejects gossip or a reply sent as a request, and a reply of the wrong kind', () => {
-    for (const name of NAMES) expect(ingress.openRequest('peer', VALID[name].bytes, 0)).toMatchObject(refused('reject', 'unexpected-kind'))
+    for (const name of NAMES) expect(ingress.openRequest('peer', VALID[name].bytes, 0)).toMatchObject(rejection('reject', 'unexpected-kind'))
     const reply = encodeMessage('helloReply', hello)
-    expect(ingress.openRequest('peer', reply, 0)).toMatchObject(refused('reject', 'unexpected-kind'))
+    expect(ingress.openRequest('peer', reply, 0)).toMatchObject(rejection('reject', 'unexpected-kind'))
     for (const request of REQUEST_NAMES) {
-      if (request === 'helloRequest') expect(isRefusal(ingress.openReply(request, reply))).toBe(false)
-      else expect(ingress.openReply(request, reply)).toMatchObject(refused('reject', 'unexpected-kind'))
+      if (request === 'helloRequest') expect(isRejection(ingress.openReply(request, reply))).toBe(false)
+      else expect(ingress.openReply(request, reply)).toMatchObject(rejection('reject', 'unexpected-kind'))
     }
   })
 
@@ -315,76 +315,76 @@ describe('requests and replies', () => {
       )
     ]
     for (const opened of cases) {
-      expect(isRefusal(opened)).toBe(false)
-      if (isRefusal(opened)) continue
+      expect(isRejection(opened)).toBe(false)
+      if (isRejection(opened)) continue
       expect(
         ingress.admit(
-          opened as Opened<'submitRequest'>,
+          opened as OpenedMessage<'submitRequest'>,
           opened.checks.map(check => verifier.verify(check))
         )
-      ).toMatchObject(refused('reject', 'bad-signature'))
+      ).toMatchObject(rejection('reject', 'bad-signature'))
     }
   })
 
   it('rejects a reply with an unknown vote kind or with certificate signers out of order', () => {
     const certificate = certificateFor(network, [alice, bob, carol], at(1))
-    const turned = { ...certificate, signatures: [...certificate.signatures].reverse() }
+    const reversed = { ...certificate, signatures: [...certificate.signatures].reverse() }
     expect(
       ingress.openReply('roundsRequest', encodeMessage('roundsReply', { announces: [], votes: [voteFor(network, alice, at(1), 9)], certificates: [] }))
-    ).toMatchObject(refused('reject', 'bad-vote-kind'))
-    expect(ingress.openReply('rangeRequest', encodeMessage('rangeReply', { blocks: [], certificate: [turned] }))).toMatchObject(
-      refused('reject', 'certificate-order')
+    ).toMatchObject(rejection('reject', 'bad-vote-kind'))
+    expect(ingress.openReply('rangeRequest', encodeMessage('rangeReply', { blocks: [], certificate: [reversed] }))).toMatchObject(
+      rejection('reject', 'certificate-order')
     )
   })
 
   it('treats a missing verification result as an invalid signature', () => {
     const opened = ingress.openGossip('peer', 'vote', VALID.vote.bytes, 'id', 0)
-    expect(isRefusal(opened)).toBe(false)
-    if (!isRefusal(opened)) expect(ingress.admit(opened, [])).toMatchObject(refused('reject', 'bad-signature'))
+    expect(isRejection(opened)).toBe(false)
+    if (!isRejection(opened)) expect(ingress.admit(opened, [])).toMatchObject(rejection('reject', 'bad-signature'))
   })
 })
 
 describe('a LazyMessage shared by several nodes', () => {
   it('is decoded and inspected once, while each node applies its own checks', () => {
     const { topic, bytes } = VALID.vote
-    const reading = readGossip(network.networkId, topic, bytes)
-    const doors = [
+    const lazyMessage = readGossip(network.networkId, topic, bytes)
+    const receivers = [
       new Ingress(context),
       new Ingress({ ...context, finalHeight: () => FINAL + 1 }),
       new Ingress({ ...context, setAt: () => ({ weights: new Map() }) }),
       new Ingress(context)
     ]
-    const opened = doors.map(door => door.openGossip('peer', topic, bytes, 'id', 0, reading))
-    expect(opened[0]).toBe(reading.opened)
+    const opened = receivers.map(receiver => receiver.openGossip('peer', topic, bytes, 'id', 0, lazyMessage))
+    expect(opened[0]).toBe(lazyMessage.opened)
     expect(opened[3]).toBe(opened[0])
-    expect(opened.slice(1, 3)).toMatchObject([refused('ignore', 'below-final'), refused('ignore', 'not-a-member')])
-    expect(doors[0]!.openGossip('peer', topic, bytes, 'id', 0, reading)).toMatchObject(refused('ignore', 'duplicate'))
-    expect(reading.opened).toEqual(new Ingress(context).openGossip('peer', topic, bytes, 'id', 0))
+    expect(opened.slice(1, 3)).toMatchObject([rejection('ignore', 'below-final'), rejection('ignore', 'not-a-member')])
+    expect(receivers[0]!.openGossip('peer', topic, bytes, 'id', 0, lazyMessage)).toMatchObject(rejection('ignore', 'duplicate'))
+    expect(lazyMessage.opened).toEqual(new Ingress(context).openGossip('peer', topic, bytes, 'id', 0))
   })
 
   it('is not decoded if oversized, duplicate or rate-limited, and not opened unless the node can use it', () => {
-    const looked: string[] = []
-    class Watched extends Reading<GossipName> {
+    const accessed: string[] = []
+    class Watched extends LazyMessage<GossipName> {
       override get decoded() {
-        looked.push('decoded')
+        accessed.push('decoded')
         return super.decoded
       }
       override get opened() {
-        looked.push('opened')
+        accessed.push('opened')
         return super.opened
       }
     }
     const { bytes } = VALID.vote
-    const reading = new Watched(network.networkId, bytes, TOPIC_KINDS.vote)
+    const lazyMessage = new Watched(network.networkId, bytes, TOPIC_KINDS.vote)
     ingress.openGossip('peer', 'vote', bytes, 'seen', 0)
-    ingress.openGossip('peer', 'vote', new Uint8Array(MAX_GOSSIP_BYTES + 1), 'large', 0, reading)
-    ingress.openGossip('peer', 'vote', bytes, 'seen', 0, reading)
-    const affordable = (length: number) => (ingress.openRequest('greedy', new Uint8Array(length), 0) as Refusal).code !== 'rate-limited'
+    ingress.openGossip('peer', 'vote', new Uint8Array(MAX_GOSSIP_BYTES + 1), 'large', 0, lazyMessage)
+    ingress.openGossip('peer', 'vote', bytes, 'seen', 0, lazyMessage)
+    const affordable = (length: number) => (ingress.openRequest('greedy', new Uint8Array(length), 0) as Rejection).code !== 'rate-limited'
     for (const length of [MAX_GOSSIP_BYTES, 4]) while (affordable(length)) continue
-    ingress.openGossip('greedy', 'vote', bytes, 'new', 0, reading)
-    expect(looked).toEqual([])
-    new Ingress({ ...context, setAt: () => null }).openGossip('peer', 'vote', bytes, 'new', 0, reading)
-    expect(looked).toEqual(['decoded'])
+    ingress.openGossip('greedy', 'vote', bytes, 'new', 0, lazyMessage)
+    expect(accessed).toEqual([])
+    new Ingress({ ...context, setAt: () => null }).openGossip('peer', 'vote', bytes, 'new', 0, lazyMessage)
+    expect(accessed).toEqual(['decoded'])
   })
 })
 
@@ -397,9 +397,9 @@ describe('arbitrary input', () => {
         fc.boolean(),
         (body, kind, typed) => {
           const bytes = typed ? Uint8Array.of(kind, ...body) : body
-          for (const topic of TOPICS) expect(gossip(topic, bytes, { door: new Ingress(context) })).toBeTypeOf('object')
+          for (const topic of TOPICS) expect(gossip(topic, bytes, { receiver: new Ingress(context) })).toBeTypeOf('object')
           for (const opened of [ingress.openRequest('p', bytes, 0), ...REQUEST_NAMES.map(name => ingress.openReply(name, bytes))]) {
-            if (isRefusal(opened)) expect(opened.code).not.toBe('')
+            if (isRejection(opened)) expect(opened.code).not.toBe('')
             else expect(opened.checks).toBeInstanceOf(Array)
           }
         }
@@ -414,8 +414,8 @@ describe('arbitrary input', () => {
         const value = sampleOf(MESSAGES[name].schema, below => g(fc.nat, { max: below - 1 }))
         const bytes = encodeMessage(name, value as never)
         for (const topic of TOPICS) {
-          const result = gossip(topic, bytes, { door: new Ingress(context) })
-          expect(isRefusal(result), `${name} on ${topic}`).toBe(true)
+          const result = gossip(topic, bytes, { receiver: new Ingress(context) })
+          expect(isRejection(result), `${name} on ${topic}`).toBe(true)
         }
         for (const request of REQUEST_NAMES) expect(ingress.openReply(request, bytes)).toBeTypeOf('object')
         expect(ingress.openRequest('p', bytes, 0)).toBeTypeOf('object')
@@ -431,7 +431,7 @@ describe('arbitrary input', () => {
         const flipped = bytes.slice()
         const bit = seed % (bytes.length * 8)
         flipped[bit >> 3] = flipped[bit >> 3]! ^ (1 << (bit & 7))
-        expect(isRefusal(gossip(topic, flipped, { door: new Ingress(context) })), `${name}, bit ${bit}`).toBe(true)
+        expect(isRejection(gossip(topic, flipped, { receiver: new Ingress(context) })), `${name}, bit ${bit}`).toBe(true)
       }),
       { numRuns: 600 }
     )

@@ -13,7 +13,7 @@
  * methods therefore only list the signatures to verify, and the driver passes the results to
  * `admit`.
  */
-import { hexOf } from '../../core/bytes'
+import { cachedHex } from '../../core/bytes'
 import { certificateChecks, certificateWeight, inspectCertificate } from '../../core/consensus/certificates'
 import type { Members } from '../../core/consensus/certificates'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
@@ -23,7 +23,7 @@ import type { SignatureCheck } from '../../core/crypto/ed25519'
 import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '../../core/limits'
 import { assert, fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
-import { blockHash, opinionBytes, presenceBytes, proposalBytes, restBytes, voteBytes } from '../../core/signing'
+import { blockHash, opinionBytes, presenceBytes, proposalBytes, abstentionBytes, voteBytes } from '../../core/signing'
 import { inspectTransaction } from '../../core/state/transactions'
 import { checkOpinion } from '../../core/taste/opinion'
 import { decodeMessage, MESSAGES } from '../../core/wire'
@@ -97,10 +97,10 @@ export interface IngressContext {
 }
 
 /** A validator set that contains every key, for an ingress that is not attached to a node. */
-export const EVERYBODY: Members = { weights: { get: () => 1 } }
+export const ANY_MEMBER: Members = { weights: { get: () => 1 } }
 
 /** A well-formed message. It becomes `Verified` once all its signature checks pass. */
-export interface Opened<N extends Message['kind']> {
+export interface OpenedMessage<N extends Message['kind']> {
   message: MessageOf<N>
   checks: SignatureCheck[]
 }
@@ -109,30 +109,30 @@ export interface Opened<N extends Message['kind']> {
  * Why a message was not admitted. `reject` means that no honest peer would have sent it. `ignore`
  * means that this node cannot use it, but the sender is not at fault.
  */
-export type Refusal = Failure & { verdict: 'ignore' | 'reject' }
+export type Rejection = Failure & { verdict: 'ignore' | 'reject' }
 
-function refuse(verdict: Refusal['verdict'], failure: Failure): Refusal {
+function reject(verdict: Rejection['verdict'], failure: Failure): Rejection {
   return { ...failure, verdict }
 }
 
 /** A received message, independent of the node that receives it. */
-export interface Readable<N extends Message['kind']> {
+export interface ParsableMessage<N extends Message['kind']> {
   readonly bytes: Uint8Array
   /** The length of `bytes`. */
   readonly size: number
   /** The decoded message, or the decoding error if it is not canonical or exceeds its limits. */
   readonly decoded: Result<MessageOf<N>>
   /** The message with the signatures to verify, or the reason why it is invalid for every node. */
-  readonly opened: Opened<N> | Refusal
+  readonly opened: OpenedMessage<N> | Rejection
 }
 
 /**
  * Decodes and inspects a message on first access, because ingress may reject it before either step
  * is needed. The results are cached and shared between nodes, so callers must not modify them.
  */
-export class Reading<N extends Message['kind']> implements Readable<N> {
+export class LazyMessage<N extends Message['kind']> implements ParsableMessage<N> {
   #decoded: Result<MessageOf<N>> | null = null
-  #opened: Opened<N> | Refusal | null = null
+  #opened: OpenedMessage<N> | Rejection | null = null
 
   /** @param allowed the message kinds that are acceptable here */
   constructor(
@@ -149,30 +149,30 @@ export class Reading<N extends Message['kind']> implements Readable<N> {
     return (this.#decoded ??= decodeMessage(this.bytes, this.allowed))
   }
 
-  get opened(): Opened<N> | Refusal {
+  get opened(): OpenedMessage<N> | Rejection {
     return (this.#opened ??= this.#open())
   }
 
-  #open(): Opened<N> | Refusal {
-    if (!this.decoded.ok) return refuse('reject', this.decoded)
-    const checks = checksOf(this.networkId, this.decoded.value)
-    return checks.ok ? { message: this.decoded.value, checks: checks.value } : refuse('reject', checks)
+  #open(): OpenedMessage<N> | Rejection {
+    if (!this.decoded.ok) return reject('reject', this.decoded)
+    const checks = signatureChecksOf(this.networkId, this.decoded.value)
+    return checks.ok ? { message: this.decoded.value, checks: checks.value } : reject('reject', checks)
   }
 }
 
 /** Wraps a gossip message, allowing only the kinds that belong to its topic. */
-export function readGossip(networkId: Uint8Array, topic: Topic, bytes: Uint8Array): Reading<GossipName> {
-  return new Reading(networkId, bytes, TOPIC_KINDS[topic])
+export function readGossip(networkId: Uint8Array, topic: Topic, bytes: Uint8Array): LazyMessage<GossipName> {
+  return new LazyMessage(networkId, bytes, TOPIC_KINDS[topic])
 }
 
 /** Wraps a request from a peer. */
-function readRequest(networkId: Uint8Array, bytes: Uint8Array): Reading<RequestName> {
-  return new Reading(networkId, bytes, REQUEST_NAMES)
+function readRequest(networkId: Uint8Array, bytes: Uint8Array): LazyMessage<RequestName> {
+  return new LazyMessage(networkId, bytes, REQUEST_NAMES)
 }
 
 /** Wraps a reply, allowing only the kind that matches the request. */
-function readReply(networkId: Uint8Array, request: RequestName, bytes: Uint8Array): Reading<ReplyName> {
-  return new Reading(networkId, bytes, [replyTo(request)])
+function readReply(networkId: Uint8Array, request: RequestName, bytes: Uint8Array): LazyMessage<ReplyName> {
+  return new LazyMessage(networkId, bytes, [replyTo(request)])
 }
 
 /** The ids of gossip messages that have already been processed. */
@@ -192,8 +192,8 @@ export class Ingress<Id = string> {
    * The total number of bytes added to each bucket since the start, and the time of the last refill
    * in milliseconds.
    */
-  #earned = 0
-  #earnedAt = Infinity
+  #refilledBytes = 0
+  #refilledAt = Infinity
 
   constructor(context: IngressContext, seen: SeenIds<Id> = new GenerationMap(MAX_SEEN_MESSAGES), buckets: Buckets = new GenerationMap(MAX_BUCKETS)) {
     this.#context = context
@@ -212,18 +212,18 @@ export class Ingress<Id = string> {
     bytes: Uint8Array,
     id: Id,
     now: number,
-    reading: Readable<GossipName> = readGossip(this.#context.networkId, topic, bytes)
-  ): Opened<GossipName> | Refusal {
-    if (bytes.length > MAX_GOSSIP_BYTES) return refuse('reject', fail('too-large', `${bytes.length} bytes`))
+    lazyMessage: ParsableMessage<GossipName> = readGossip(this.#context.networkId, topic, bytes)
+  ): OpenedMessage<GossipName> | Rejection {
+    if (bytes.length > MAX_GOSSIP_BYTES) return reject('reject', fail('too-large', `${bytes.length} bytes`))
     if (this.#seen.get(id)) return DUPLICATE
-    if (!this.#spend(from, bytes.length, now)) return refuse('ignore', fail('rate-limited'))
-    const { decoded } = reading
-    const unwelcome = decoded.ok ? this.#unwelcome(decoded.value) : null
+    if (!this.#spend(from, bytes.length, now)) return reject('ignore', fail('rate-limited'))
+    const { decoded } = lazyMessage
+    const irrelevant = decoded.ok ? this.#checkRelevance(decoded.value) : null
     // The id is not recorded, because a message that is merely early (its validator set or proposer
     // is not known yet) may be useful when it arrives again.
-    if (unwelcome !== null) return unwelcome
+    if (irrelevant !== null) return irrelevant
     this.#seen.set(id, true)
-    return reading.opened
+    return lazyMessage.opened
   }
 
   /**
@@ -234,24 +234,24 @@ export class Ingress<Id = string> {
     from: PeerId,
     bytes: Uint8Array,
     now: number,
-    reading: Readable<RequestName> = readRequest(this.#context.networkId, bytes)
-  ): Opened<RequestName> | Refusal {
+    lazyMessage: ParsableMessage<RequestName> = readRequest(this.#context.networkId, bytes)
+  ): OpenedMessage<RequestName> | Rejection {
     // The first byte is the message kind, so an expensive request is charged before it is decoded.
-    const price = ANSWER_COST_BYTES[bytes[0] ?? 0] ?? 0
-    return this.#spend(from, bytes.length + price, now) ? reading.opened : refuse('ignore', fail('rate-limited'))
+    const replyCost = ANSWER_COST_BYTES[bytes[0] ?? 0] ?? 0
+    return this.#spend(from, bytes.length + replyCost, now) ? lazyMessage.opened : reject('ignore', fail('rate-limited'))
   }
 
   /** Opens a reply, which must be well formed and of the kind that matches the request. */
-  openReply(request: RequestName, bytes: Uint8Array): Opened<ReplyName> | Refusal {
-    return this.openAnswer(readReply(this.#context.networkId, request, bytes).opened)
+  openReply(request: RequestName, bytes: Uint8Array): OpenedMessage<ReplyName> | Rejection {
+    return this.filterReply(readReply(this.#context.networkId, request, bytes).opened)
   }
 
   /** Like `openReply`, but for a reply that the driver has already opened. */
-  openAnswer(opened: Opened<ReplyName> | Refusal): Opened<ReplyName> | Refusal {
-    if (isRefusal(opened) || opened.message.kind !== 'roundsReply') return opened
+  filterReply(opened: OpenedMessage<ReplyName> | Rejection): OpenedMessage<ReplyName> | Rejection {
+    if (isRejection(opened) || opened.message.kind !== 'roundsReply') return opened
     const { certificates, announces } = opened.message.value
     const all = [...certificates, ...announces.flatMap(({ parentCertificate }) => parentCertificate)]
-    return all.every(certificate => this.#strangers(certificate) === null) ? opened : this.#weeded(opened.message)
+    return all.every(certificate => this.#checkSigners(certificate) === null) ? opened : this.#withoutUnusableCertificates(opened.message)
   }
 
   /**
@@ -262,34 +262,34 @@ export class Ingress<Id = string> {
    * its signers. The sender is not at fault, because honest nodes disagree about the set for a
    * while after a recovery checkpoint.
    */
-  #weeded(message: MessageOf<'roundsReply'>): Opened<ReplyName> {
+  #withoutUnusableCertificates(message: MessageOf<'roundsReply'>): OpenedMessage<ReplyName> {
     const { announces, votes, certificates } = message.value
-    const counts = (certificate: Certificate): boolean => this.#strangers(certificate) === null
+    const isUsable = (certificate: Certificate): boolean => this.#checkSigners(certificate) === null
     const value = {
-      announces: announces.map(announce => ({ ...announce, parentCertificate: announce.parentCertificate.filter(counts) })),
+      announces: announces.map(announce => ({ ...announce, parentCertificate: announce.parentCertificate.filter(isUsable) })),
       votes,
-      certificates: certificates.filter(counts)
+      certificates: certificates.filter(isUsable)
     }
-    const weeded: MessageOf<'roundsReply'> = { ...message, value }
-    const checks = checksOf(this.#context.networkId, weeded)
+    const filtered: MessageOf<'roundsReply'> = { ...message, value }
+    const checks = signatureChecksOf(this.#context.networkId, filtered)
     assert(checks.ok, 'a subset of a well-formed reply is well formed')
-    return { message: weeded, checks: checks.value }
+    return { message: filtered, checks: checks.value }
   }
 
   /**
    * Returns the message as `Verified` if all its signatures are valid. Otherwise rejects it, since
    * no honest peer would have sent it.
    */
-  admit<N extends Message['kind']>(opened: Opened<N>, verdicts: readonly boolean[]): Verified<MessageOf<N>> | Refusal {
+  admit<N extends Message['kind']>(opened: OpenedMessage<N>, verdicts: readonly boolean[]): Verified<MessageOf<N>> | Rejection {
     const bad = opened.checks.findIndex((_, i) => verdicts[i] !== true)
-    return bad === -1 ? (opened.message as Verified<MessageOf<N>>) : refuse('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
+    return bad === -1 ? (opened.message as Verified<MessageOf<N>>) : reject('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
   }
 
   #spend(from: PeerId, bytes: number, now: number): boolean {
-    this.#earned += (Math.max(0, now - this.#earnedAt) * PEER_BYTES_PER_SECOND) / 1000
-    this.#earnedAt = now
-    const fullAt = Math.max(this.#earned, this.#buckets.get(from) ?? 0) + bytes + MESSAGE_COST_BYTES
-    if (fullAt - this.#earned > PEER_BURST_BYTES) return false
+    this.#refilledBytes += (Math.max(0, now - this.#refilledAt) * PEER_BYTES_PER_SECOND) / 1000
+    this.#refilledAt = now
+    const fullAt = Math.max(this.#refilledBytes, this.#buckets.get(from) ?? 0) + bytes + MESSAGE_COST_BYTES
+    if (fullAt - this.#refilledBytes > PEER_BURST_BYTES) return false
     this.#buckets.set(from, fullAt)
     return true
   }
@@ -298,23 +298,23 @@ export class Ingress<Id = string> {
    * Checks that a height is within the accepted window.
    * @param late how many heights at and below the final height are still accepted
    */
-  #outside(height: number, late = 0): Refusal | null {
+  #checkWindow(height: number, late = 0): Rejection | null {
     const final = this.#context.finalHeight()
     if (height + late <= final) return BELOW_FINAL
     return height > final + HEIGHT_WINDOW ? ABOVE_WINDOW : null
   }
 
   /** Checks that a key belongs to the validator set of a height. */
-  #stranger(publicKey: Uint8Array, height: number): Refusal | null {
+  #checkMember(publicKey: Uint8Array, height: number): Rejection | null {
     const set = this.#context.setAt(height)
-    return set === null ? UNKNOWN_SET : set.weights.get(hexOf(publicKey)) === undefined ? NOT_A_MEMBER : null
+    return set === null ? UNKNOWN_SET : set.weights.get(cachedHex(publicKey)) === undefined ? NOT_A_MEMBER : null
   }
 
   /**
    * Checks that all signers of a certificate are validators, so that outsiders' signatures are
    * never verified.
    */
-  #strangers(certificate: Certificate | undefined): Refusal | null {
+  #checkSigners(certificate: Certificate | undefined): Rejection | null {
     if (certificate === undefined || certificate.signatures.length === 0) return null
     const set = this.#context.setAt(certificate.height)
     return set === null ? UNKNOWN_SET : certificateWeight(certificate, set) === null ? NOT_A_MEMBER : null
@@ -324,20 +324,20 @@ export class Ingress<Id = string> {
    * Returns the reason to ignore a message that this node cannot use yet or any more. It runs
    * before signature verification and never blames the sender.
    */
-  #unwelcome(message: MessageOf<GossipName>): Refusal | null {
+  #checkRelevance(message: MessageOf<GossipName>): Rejection | null {
     switch (message.kind) {
       case 'vote':
-        return this.#outside(message.value.height) ?? this.#stranger(message.value.voter, message.value.height)
+        return this.#checkWindow(message.value.height) ?? this.#checkMember(message.value.voter, message.value.height)
       case 'opinion':
-        return this.#outside(message.value.height, LATE_OPINION_HEIGHTS) ?? this.#stranger(message.value.agent, message.value.height)
+        return this.#checkWindow(message.value.height, LATE_OPINION_HEIGHTS) ?? this.#checkMember(message.value.agent, message.value.height)
       case 'announce': {
-        const outside = this.#outside(message.value.header.height)
+        const outside = this.#checkWindow(message.value.header.height)
         if (outside !== null) return outside
         if (!this.#context.isAgent(message.value.header.proposer)) return UNKNOWN_PROPOSER
-        return this.#strangers(message.value.parentCertificate[0])
+        return this.#checkSigners(message.value.parentCertificate[0])
       }
       case 'certificate':
-        return this.#outside(message.value.height) ?? this.#strangers(message.value)
+        return this.#checkWindow(message.value.height) ?? this.#checkSigners(message.value)
       case 'transaction':
         return null
       case 'presence':
@@ -349,13 +349,13 @@ export class Ingress<Id = string> {
 }
 
 // These are allocated once, so that rejecting a flood is cheap.
-const DUPLICATE = refuse('ignore', fail('duplicate'))
-const BELOW_FINAL = refuse('ignore', fail('below-final'))
-const ABOVE_WINDOW = refuse('ignore', fail('above-window'))
-const UNKNOWN_SET = refuse('ignore', fail('unknown-set'))
-const NOT_A_MEMBER = refuse('ignore', fail('not-a-member'))
-const UNKNOWN_PROPOSER = refuse('ignore', fail('unknown-proposer'))
-const UNKNOWN_SENDER = refuse('ignore', fail('unknown-sender'))
+const DUPLICATE = reject('ignore', fail('duplicate'))
+const BELOW_FINAL = reject('ignore', fail('below-final'))
+const ABOVE_WINDOW = reject('ignore', fail('above-window'))
+const UNKNOWN_SET = reject('ignore', fail('unknown-set'))
+const NOT_A_MEMBER = reject('ignore', fail('not-a-member'))
+const UNKNOWN_PROPOSER = reject('ignore', fail('unknown-proposer'))
+const UNKNOWN_SENDER = reject('ignore', fail('unknown-sender'))
 
 // ------------------------------------------------------------- Collecting the signatures to verify
 
@@ -368,7 +368,7 @@ const NO_CHECKS = ok<SignatureCheck[]>([])
  * @returns the signature checks, or an error if the message is invalid regardless of the chain
  *   state
  */
-export function checksOf(networkId: Uint8Array, message: Message, isProven: (part: object) => boolean = () => false): Result<SignatureCheck[]> {
+export function signatureChecksOf(networkId: Uint8Array, message: Message, isProven: (part: object) => boolean = () => false): Result<SignatureCheck[]> {
   const unlessProven =
     <T extends object>(check: (part: T) => Result<SignatureCheck[]>) =>
     (part: T): Result<SignatureCheck[]> =>
@@ -403,7 +403,7 @@ export function checksOf(networkId: Uint8Array, message: Message, isProven: (par
     case 'opinion':
       return opinion(message.value)
     case 'rest':
-      return ok([{ publicKey: message.value.signer, message: restBytes(networkId, message.value), signature: message.value.signature }])
+      return ok([{ publicKey: message.value.signer, message: abstentionBytes(networkId, message.value), signature: message.value.signature }])
     case 'submitRequest':
       return transactions(message.value.transactions)
     case 'bodiesReply':
@@ -437,6 +437,6 @@ function all(results: readonly Result<SignatureCheck[]>[]): Result<SignatureChec
   return ok(checks)
 }
 
-export function isRefusal(value: object): value is Refusal {
+export function isRejection(value: object): value is Rejection {
   return 'verdict' in value && 'ok' in value
 }

@@ -2,21 +2,21 @@
  * The heights that a connected peer has reported and how reliably it answers. This only guides
  * which peer to ask, and is never treated as proof.
  */
-import { hexOf } from '../../core/bytes'
+import { cachedHex } from '../../core/bytes'
 import { MAX_KNOWN_PEERS } from '../../core/limits'
 import { ROLE_LIGHT } from '../../core/schema'
 import type { Hello, Presence } from '../../core/schema'
 import type { PeerId } from '../ports'
 import { medianLead } from '../turns/proofOfSync'
 
-export interface PeerNote {
+export interface PeerState {
   peer: PeerId
   /** The peer's public key in hex, or null until it has sent a hello. */
   publicKey: string | null
   /** The same key as bytes. */
   key: Uint8Array | null
   /** The next peer that claims the same public key, forming a linked list. */
-  twin: PeerNote | null
+  nextWithSameKey: PeerState | null
   /**
    * Whether the peer is a light node. Light nodes store no blocks, so they get no requests and
    * their heights are ignored.
@@ -51,23 +51,23 @@ export interface PeerNote {
  */
 const DISTRUST_AFTER = 3
 /** A lag of this many final blocks cannot be explained by ordinary network delay. */
-const LONG_WAY = 64
+const FAR_BEHIND_BLOCKS = 64
 /** The maximum number of turns for which a failing peer is skipped. */
-const MAX_SKIP = 16
+const MAX_SKIPPED_TURNS = 16
 
 export class PeerBook {
   /** The peers that are known to run on this machine. */
   local: readonly PeerId[] = []
-  readonly #notes = new Map<PeerId, PeerNote>()
+  readonly #peers = new Map<PeerId, PeerState>()
   /** The first peer for each public key. Several peers can claim the same key. */
-  readonly #byKey = new Map<string, PeerNote>()
+  readonly #byKey = new Map<string, PeerState>()
   #turn = 0
   /**
    * An upper bound on the final heights that peers claim. The node checks whether it is behind
    * after most inputs, and this value usually answers that without a scan.
    */
-  #highest = 0
-  #strangers = 0
+  #maxFinalHeight = 0
+  #unidentifiedCount = 0
 
   /**
    * Replaces the set of connected peers.
@@ -75,18 +75,18 @@ export class PeerBook {
    */
   replaceLinks(peers: readonly PeerId[]): PeerId[] {
     const present = new Set(peers.slice(0, MAX_KNOWN_PEERS))
-    for (const [peer, note] of this.#notes) {
+    for (const [peer, note] of this.#peers) {
       if (present.has(peer)) continue
       this.#forgetKey(note)
-      this.#notes.delete(peer)
+      this.#peers.delete(peer)
     }
-    const fresh = [...present].filter(peer => !this.#notes.has(peer))
+    const fresh = [...present].filter(peer => !this.#peers.has(peer))
     for (const peer of fresh)
-      this.#notes.set(peer, {
+      this.#peers.set(peer, {
         peer,
         publicKey: null,
         key: null,
-        twin: null,
+        nextWithSameKey: null,
         light: false,
         height: 0,
         finalHeight: 0,
@@ -96,38 +96,38 @@ export class PeerBook {
         emptyClaims: 0,
         conflicts: false
       })
-    this.#strangers = this.all().filter(note => note.publicKey === null).length
-    this.#highest = Math.max(0, ...this.all().map(note => note.finalHeight))
+    this.#unidentifiedCount = this.all().filter(note => note.publicKey === null).length
+    this.#maxFinalHeight = Math.max(0, ...this.all().map(note => note.finalHeight))
     return fresh
   }
 
   get size(): number {
-    return this.#notes.size
+    return this.#peers.size
   }
 
   /** Whether any peer has yet to send a hello. */
-  get hasStrangers(): boolean {
-    return this.#strangers > 0
+  get hasUnidentifiedPeers(): boolean {
+    return this.#unidentifiedCount > 0
   }
 
-  all(): PeerNote[] {
-    return [...this.#notes.values()]
+  all(): PeerState[] {
+    return [...this.#peers.values()]
   }
 
   /** @param ownFinal this node's current final height */
   noteHello(peer: PeerId, hello: Hello, ownFinal: number): void {
-    const note = this.#notes.get(peer)
+    const note = this.#peers.get(peer)
     if (note === undefined) return
-    const publicKey = hexOf(hello.publicKey)
-    if (note.publicKey === null) this.#strangers--
+    const publicKey = cachedHex(hello.publicKey)
+    if (note.publicKey === null) this.#unidentifiedCount--
     if (note.publicKey !== publicKey) {
       this.#forgetKey(note)
       note.publicKey = publicKey
       note.key = hello.publicKey
       let last = this.#byKey.get(publicKey)
-      while (last?.twin) last = last.twin
+      while (last?.nextWithSameKey) last = last.nextWithSameKey
       if (last === undefined) this.#byKey.set(publicKey, note)
-      else last.twin = note
+      else last.nextWithSameKey = note
     }
     note.light = hello.role === ROLE_LIGHT
     this.#noteHeights(note, hello, ownFinal)
@@ -135,70 +135,70 @@ export class PeerBook {
 
   /** @param ownFinal this node's current final height */
   notePresence(presence: Presence, ownFinal: number): void {
-    for (let note = this.#byKey.get(hexOf(presence.sender)) ?? null; note !== null; note = note.twin) this.#noteHeights(note, presence, ownFinal)
+    for (let note = this.#byKey.get(cachedHex(presence.sender)) ?? null; note !== null; note = note.nextWithSameKey) this.#noteHeights(note, presence, ownFinal)
   }
 
-  #noteHeights(note: PeerNote, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
+  #noteHeights(note: PeerState, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
     // A lower final height means that the peer has discarded its history.
     if (finalHeight < note.finalHeight) note.conflicts = false
     note.height = height
     note.finalHeight = finalHeight
     note.lead = Math.min(0, finalHeight - ownFinal)
-    if (finalHeight > this.#highest) this.#highest = finalHeight
+    if (finalHeight > this.#maxFinalHeight) this.#maxFinalHeight = finalHeight
   }
 
-  #forgetKey(note: PeerNote): void {
+  #forgetKey(note: PeerState): void {
     if (note.publicKey === null) return
     let before = this.#byKey.get(note.publicKey)!
     if (before !== note) {
-      while (before.twin !== note) before = before.twin!
-      before.twin = note.twin
-    } else if (note.twin === null) this.#byKey.delete(note.publicKey)
-    else this.#byKey.set(note.publicKey, note.twin)
-    note.twin = null
+      while (before.nextWithSameKey !== note) before = before.nextWithSameKey!
+      before.nextWithSameKey = note.nextWithSameKey
+    } else if (note.nextWithSameKey === null) this.#byKey.delete(note.publicKey)
+    else this.#byKey.set(note.publicKey, note.nextWithSameKey)
+    note.nextWithSameKey = null
   }
 
   noteFailure(peer: PeerId): void {
-    const note = this.#notes.get(peer)
+    const note = this.#peers.get(peer)
     if (note === undefined) return
     note.failures++
-    note.skip = Math.min(MAX_SKIP, 2 ** note.failures)
+    note.skip = Math.min(MAX_SKIPPED_TURNS, 2 ** note.failures)
   }
 
   noteSuccess(peer: PeerId): void {
-    const note = this.#notes.get(peer)
+    const note = this.#peers.get(peer)
     if (note !== undefined) Object.assign(note, { failures: 0, skip: 0 })
   }
 
   /** Records whether a peer that claimed to be ahead supplied the blocks to prove it. */
-  noteClaim(peer: PeerId, kept: boolean): void {
-    const note = this.#notes.get(peer)
-    if (note !== undefined) note.emptyClaims = kept ? 0 : note.emptyClaims + 1
+  noteClaim(peer: PeerId, isConfirmed: boolean): void {
+    const note = this.#peers.get(peer)
+    if (note !== undefined) note.emptyClaims = isConfirmed ? 0 : note.emptyClaims + 1
   }
 
   noteConflict(peer: PeerId, conflicts = true): void {
-    const note = this.#notes.get(peer)
+    const note = this.#peers.get(peer)
     if (note !== undefined) note.conflicts = conflicts
   }
 
   conflictsWith(peer: PeerId): boolean {
-    return this.#notes.get(peer)?.conflicts ?? false
+    return this.#peers.get(peer)?.conflicts ?? false
   }
 
   /** Returns the peers that are not known to be light nodes. */
-  #useful(): PeerNote[] {
+  #fullPeers(): PeerState[] {
     return this.all().filter(note => !note.light)
   }
 
-  #credible(): PeerNote[] {
+  #credible(): PeerState[] {
     return this.all().filter(isCredible)
   }
 
   /**
    * Returns whether the peer is connected, stores blocks and is not being skipped after a failure.
    */
-  maySend(peer: PeerId): boolean {
-    const note = this.#notes.get(peer)
+  isAvailable(peer: PeerId): boolean {
+    const note = this.#peers.get(peer)
     return note !== undefined && !note.light && note.skip === 0
   }
 
@@ -215,7 +215,7 @@ export class PeerBook {
    * a few turns.
    */
   next(): PeerId | null {
-    const notes = this.#useful()
+    const notes = this.#fullPeers()
     for (let i = 0; i < notes.length; i++) {
       const note = notes[this.#turn++ % notes.length]!
       if (note.skip === 0) return note.peer
@@ -225,7 +225,7 @@ export class PeerBook {
   }
 
   /** Returns the peers that have not sent a hello yet, those with the fewest failures first. */
-  strangers(): PeerId[] {
+  unidentifiedPeers(): PeerId[] {
     return this.all()
       .filter(note => note.publicKey === null)
       .sort((a, b) => a.failures - b.failures)
@@ -237,15 +237,15 @@ export class PeerBook {
    * order. Choosing the highest claim would let a Byzantine peer attract every request and stall
    * the node.
    */
-  nextAhead(ownFinal: number): PeerNote | null {
-    if (this.#highest <= ownFinal + 1) return null
+  nextAhead(ownFinal: number): PeerState | null {
+    if (this.#maxFinalHeight <= ownFinal + 1) return null
     const ahead = this.#credible().filter(note => note.finalHeight > ownFinal + 1)
     return ahead.length === 0 ? null : ahead[this.#turn++ % ahead.length]!
   }
 
   /** Returns the credible peers that claim a final height above this one, highest first. */
   aheadOf(finalHeight: number): PeerId[] {
-    if (this.#highest <= finalHeight) return []
+    if (this.#maxFinalHeight <= finalHeight) return []
     return this.#credible()
       .filter(note => note.finalHeight > finalHeight)
       .sort((a, b) => b.finalHeight - a.finalHeight)
@@ -262,22 +262,22 @@ export class PeerBook {
    * @param isVoter whether a public key (hex) has a vote. Keys are free to create, so if any voter
    *   is ready, every non-voter is given the voters' median lead.
    */
-  leads(ownFinal: number, tells: (publicKey: Uint8Array) => boolean, votes: (publicKey: string) => boolean): number[] {
+  leads(ownFinal: number, reportsHeights: (publicKey: Uint8Array) => boolean, isVoter: (publicKey: string) => boolean): number[] {
     const ofVoters: number[] = []
     const ofOthers: number[] = []
     // Count each key once, so that extra connections give an agent no extra influence.
     this.#byKey.forEach((first, publicKey) => {
       let ahead = -Infinity
-      for (let note: PeerNote | null = first; note !== null; note = note.twin) {
+      for (let note: PeerState | null = first; note !== null; note = note.nextWithSameKey) {
         const { light, conflicts, failures, emptyClaims, finalHeight, lead } = note
         if (!light && !conflicts && failures < DISTRUST_AFTER) ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
       }
       if (ahead === -Infinity) return
-      const leads = votes(publicKey) ? ofVoters : ofOthers
-      leads.push(ahead < 0 && !tells(first.key!) ? 0 : ahead)
+      const leads = isVoter(publicKey) ? ofVoters : ofOthers
+      leads.push(ahead < 0 && !reportsHeights(first.key!) ? 0 : ahead)
     })
-    const said = ofOthers.length === 0 ? null : medianLead(ofVoters)
-    return ofVoters.concat(said === null ? ofOthers : ofOthers.fill(said))
+    const votersLead = ofOthers.length === 0 ? null : medianLead(ofVoters)
+    return ofVoters.concat(votersLead === null ? ofOthers : ofOthers.fill(votersLead))
   }
 
   /**
@@ -291,35 +291,35 @@ export class PeerBook {
    * @param isVoter whether a public key (hex) has a vote
    * @param age the age of this node's final block, in block intervals
    */
-  behind(finalHeight: number, votes: (publicKey: string) => boolean, age = 0): number {
-    if (this.#highest <= finalHeight) return 0
+  behind(finalHeight: number, isVoter: (publicKey: string) => boolean, age = 0): number {
+    if (this.#maxFinalHeight <= finalHeight) return 0
     const greeted = this.#credible().filter(({ publicKey }) => publicKey !== null)
-    const ahead = age >= LONG_WAY ? greeted.filter(note => note.finalHeight > finalHeight) : []
-    const said = medianClaim(ahead.length > 0 ? ahead : greeted, finalHeight)
-    const voted = medianClaim(
-      greeted.filter(({ publicKey }) => votes(publicKey!)),
+    const ahead = age >= FAR_BEHIND_BLOCKS ? greeted.filter(note => note.finalHeight > finalHeight) : []
+    const claimedLead = medianClaim(ahead.length > 0 ? ahead : greeted, finalHeight)
+    const votersLead = medianClaim(
+      greeted.filter(({ publicKey }) => isVoter(publicKey!)),
       finalHeight
     )
-    return voted >= LONG_WAY ? Math.max(said, voted) : said
+    return votersLead >= FAR_BEHIND_BLOCKS ? Math.max(claimedLead, votersLead) : claimedLead
   }
 
   /**
    * Returns the largest lead, in final blocks, that any credible peer claims. Use it only where a
    * false claim costs no more than asking for proof.
    */
-  furthest(finalHeight: number): number {
-    if (this.#highest <= finalHeight) return 0
-    let furthest = 0
-    for (const note of this.#notes.values()) if (isCredible(note)) furthest = Math.max(furthest, note.finalHeight - finalHeight)
-    return furthest
+  maxLead(finalHeight: number): number {
+    if (this.#maxFinalHeight <= finalHeight) return 0
+    let maxLead = 0
+    for (const note of this.#peers.values()) if (isCredible(note)) maxLead = Math.max(maxLead, note.finalHeight - finalHeight)
+    return maxLead
   }
 }
 
 /** Returns whether a peer stores blocks and its height claims can be taken into account. */
-const isCredible = ({ light, conflicts, failures, emptyClaims }: PeerNote): boolean =>
+const isCredible = ({ light, conflicts, failures, emptyClaims }: PeerState): boolean =>
   !light && !conflicts && failures < DISTRUST_AFTER && emptyClaims < DISTRUST_AFTER
 
-function medianClaim(notes: readonly PeerNote[], finalHeight: number): number {
+function medianClaim(notes: readonly PeerState[], finalHeight: number): number {
   const leads = notes.map(note => note.finalHeight - finalHeight).sort((a, b) => a - b)
   return Math.max(0, leads[Math.floor((leads.length - 1) / 2)] ?? 0)
 }

@@ -8,7 +8,7 @@ import { messageBytes } from '../../core/wire'
 import type { RequestName } from '../messages'
 import type { NodeCore } from '../nodeCore'
 
-export interface Question<T> {
+export interface PeerQuestion<T> {
   name: RequestName
   /** The encoded request. */
   request: Uint8Array
@@ -21,7 +21,7 @@ export interface Question<T> {
  * gossip, a request confirms receipt.
  * @returns null if no transaction is pending
  */
-export function handOver(core: NodeCore): Question<true> | null {
+export function submitPendingQuestion(core: NodeCore): PeerQuestion<true> | null {
   const transactions = core.mempool.of(core.publicKey).slice(-MAX_SUBMIT_TRANSACTIONS)
   if (transactions.length === 0) return null
   return { name: 'submitRequest', request: messageBytes({ kind: 'submitRequest', value: { transactions } }), use: () => true }

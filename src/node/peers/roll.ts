@@ -5,7 +5,7 @@
  * cache miss per agent record. The numbers have no meaning, so nodes in one process may share an
  * index.
  */
-export class Roll {
+export class AgentIndex {
   /** The agents' numbers, keyed by hex public key. */
   readonly numbers = new Map<string, number>()
 
@@ -18,16 +18,16 @@ export class Roll {
 }
 
 /** Stores one timestamp in milliseconds per agent. The default is -Infinity. */
-export class Times {
+export class AgentTimes {
   readonly #times: number[] = []
 
-  constructor(readonly roll: Roll) {}
+  constructor(readonly agentIndex: AgentIndex) {}
 
   get(agent: string): number {
-    return this.#times[this.roll.numbers.get(agent) ?? -1] ?? -Infinity
+    return this.#times[this.agentIndex.numbers.get(agent) ?? -1] ?? -Infinity
   }
 
   set(agent: string, time: number): void {
-    this.#times[this.roll.numberOf(agent)] = time
+    this.#times[this.agentIndex.numberOf(agent)] = time
   }
 }

@@ -3,7 +3,7 @@ import { Random } from '../../sim/random'
 import { RoomClock } from './roomClock'
 
 /** Builds a clock sample with the sender's time and final height. */
-const word = (time: number, finalHeight = 1) => ({ time, finalHeight })
+const sample = (time: number, finalHeight = 1) => ({ time, finalHeight })
 const setOf = (weights: Record<string, number>) => ({
   weights: new Map(Object.entries(weights)),
   total: Object.values(weights).reduce((sum, weight) => sum + weight, 0)
@@ -18,11 +18,11 @@ function settle(errors: Record<string, number>, weights: Record<string, number>,
   const clocks = new Map(names.map(name => [name, new RoomClock()]))
   const votes = setOf(weights)
   for (let time = 1_000_000; time < 1_030_000; time += 1000)
-    for (const teller of names)
+    for (const sender of names)
       for (const [name, clock] of clocks) {
         const own = time + delay + errors[name]!
-        if (name !== teller) clock.hear(teller, word(time + errors[teller]!), own)
-        clock.settle(own, name, votes, 1)
+        if (name !== sender) clock.addSample(sender, sample(time + errors[sender]!), own)
+        clock.update(own, name, votes, 1)
       }
   return names.map(name => clocks.get(name)!.toRoom(errors[name]!))
 }
@@ -48,54 +48,54 @@ describe('RoomClock', () => {
   it('ignores small offsets and converts between local and room time without loss', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 1 })
-    clock.hear('a', word(1200), 1000)
-    clock.settle(1000, 'b', votes, 1)
+    clock.addSample('a', sample(1200), 1000)
+    clock.update(1000, 'b', votes, 1)
     expect(clock.ahead).toBe(0)
-    clock.hear('a', word(9000), 1000)
-    clock.settle(1000, 'b', votes, 1)
-    expect([clock.ahead, clock.toRoom(1000), clock.toOwn(clock.toRoom(1234))]).toEqual([8000, 9000, 1234])
+    clock.addSample('a', sample(9000), 1000)
+    clock.update(1000, 'b', votes, 1)
+    expect([clock.ahead, clock.toRoom(1000), clock.toLocal(clock.toRoom(1234))]).toEqual([8000, 9000, 1234])
   })
 
   it('ignores a replayed sample, and uses the local clock when this node is the only validator', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 2, b: 1 })
-    clock.hear('a', word(500_000), 500_100)
-    clock.hear('a', word(100_000), 500_200)
-    clock.settle(500_200, 'b', votes, 1)
+    clock.addSample('a', sample(500_000), 500_100)
+    clock.addSample('a', sample(100_000), 500_200)
+    clock.update(500_200, 'b', votes, 1)
     expect(clock.ahead).toBe(0)
-    clock.hear('a', word(600_000), 510_000)
-    clock.settle(510_000, 'b', votes, 1)
+    clock.addSample('a', sample(600_000), 510_000)
+    clock.update(510_000, 'b', votes, 1)
     expect(clock.ahead).toBe(90_000)
-    clock.settle(511_000, 'b', setOf({ b: 1 }), 1)
+    clock.update(511_000, 'b', setOf({ b: 1 }), 1)
     expect(clock.ahead).toBe(0)
   })
 
   it('ignores a sample whose final height is too far behind', () => {
     const clock = new RoomClock()
-    clock.hear('gone', word(420_000, 90), 500_000)
-    clock.settle(500_000, 'b', setOf({ gone: 1, b: 1 }), 100)
+    clock.addSample('gone', sample(420_000, 90), 500_000)
+    clock.update(500_000, 'b', setOf({ gone: 1, b: 1 }), 100)
     expect(clock.ahead).toBe(0)
-    clock.hear('gone', word(497_000, 98), 500_000)
-    clock.settle(500_000, 'b', setOf({ gone: 1, b: 1 }), 100)
+    clock.addSample('gone', sample(497_000, 98), 500_000)
+    clock.update(500_000, 'b', setOf({ gone: 1, b: 1 }), 100)
     expect(clock.ahead).toBe(-3000)
   })
 
   it('gives the same offset whether or not it skips unnecessary recomputation', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = new Random(seed, 1)
-      const [quick, thorough] = [new RoomClock(), new RoomClock()]
+      const [cached, uncached] = [new RoomClock(), new RoomClock()]
       const names = ['a', 'b', 'c', 'd', 'e']
       const errors = new Map(names.map(name => [name, random.chance(700) ? random.between(-200, 200) : random.between(-5000, 5000)]))
       let votes = setOf({ a: 1, b: 1, c: 1, d: 1 })
       for (let step = 0, time = 1_000_000; step < 60; step++, time += random.between(100, 9000)) {
-        const teller = random.pick(names)
-        if (random.chance(50)) errors.set(teller, random.between(-2000, 2000))
+        const sender = random.pick(names)
+        if (random.chance(50)) errors.set(sender, random.between(-2000, 2000))
         if (random.chance(50)) votes = setOf(Object.fromEntries(names.map(name => [name, random.between(1, 3)]).slice(random.between(0, 2))))
-        for (const clock of [quick, thorough]) clock.hear(teller, word(time + errors.get(teller)!), time + 50)
-        quick.settle(time + 50, 'a', votes, 1)
+        for (const clock of [cached, uncached]) clock.addSample(sender, sample(time + errors.get(sender)!), time + 50)
+        cached.update(time + 50, 'a', votes, 1)
         // A new weights map forces the clock to recompute the median.
-        thorough.settle(time + 50, 'a', { ...votes, weights: new Map(votes.weights) }, 1)
-        expect(quick.ahead, `seed ${seed}, step ${step}`).toBe(thorough.ahead)
+        uncached.update(time + 50, 'a', { ...votes, weights: new Map(votes.weights) }, 1)
+        expect(cached.ahead, `seed ${seed}, step ${step}`).toBe(uncached.ahead)
       }
     }
   })
@@ -103,11 +103,11 @@ describe('RoomClock', () => {
   it('keeps its offset when so few validators report that half of them could be Byzantine', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 1, b: 1, c: 1, liar: 1 })
-    for (const member of ['a', 'c', 'liar']) clock.hear(member, word(108_000), 100_000)
-    clock.settle(100_000, 'b', votes, 1)
+    for (const member of ['a', 'c', 'liar']) clock.addSample(member, sample(108_000), 100_000)
+    clock.update(100_000, 'b', votes, 1)
     expect(clock.ahead).toBe(8000)
-    clock.hear('liar', word(150_000), 140_000)
-    clock.settle(140_000, 'b', votes, 1)
+    clock.addSample('liar', sample(150_000), 140_000)
+    clock.update(140_000, 'b', votes, 1)
     expect(clock.ahead).toBe(8000)
   })
 })

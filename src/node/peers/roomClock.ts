@@ -20,7 +20,7 @@
  */
 import type { Presence } from '../../core/schema'
 import type { ValidatorSet } from '../../core/state/worldState'
-import { Roll } from './roll'
+import { AgentIndex } from './roll'
 
 /** Offsets up to this size are not corrected, because network latency could explain them. */
 const TOLERANCE_MS = 300
@@ -28,21 +28,21 @@ const TOLERANCE_MS = 300
  * How long the sample with the lowest latency is used for a clock before a slower one may replace
  * it.
  */
-const KEPT_MS = 15_000
+const SAMPLE_WINDOW_MS = 15_000
 /** A sample older than this is ignored. The limit allows for a few lost presence messages. */
-const HEARD_MS = 30_000
+const SAMPLE_EXPIRY_MS = 30_000
 /**
  * While following chain time, the node discounts a gap without input that exceeds these
  * milliseconds plus these slots. Such a gap means that the device slept or its slow clock was
  * corrected.
  */
-const LOST_MS = 30_000
-const LOST_SLOTS = 4
+const MAX_GAP_MS = 30_000
+const MAX_GAP_SLOTS = 4
 /**
  * How many final blocks a sample may lag behind this node. Blocks are seconds apart, and presence
  * is sent every second slot.
  */
-const MAX_OLD_BLOCKS = 4
+const MAX_SAMPLE_LAG_BLOCKS = 4
 
 /**
  * The layout of one agent's sample in the flat array:
@@ -53,11 +53,11 @@ const MAX_OLD_BLOCKS = 4
  * - AT: the local time at which AHEAD was measured.
  * - SAMPLE_LENGTH: the number of fields.
  */
-const [CLOCK, FINAL_HEIGHT, AHEAD, AT, WORD] = [0, 1, 2, 3, 4]
+const [CLOCK, FINAL_HEIGHT, AHEAD, AT, SAMPLE_LENGTH] = [0, 1, 2, 3, 4]
 
 export class RoomClock {
   /** The samples of all agents, in the order of the agent index. */
-  readonly #words: number[] = []
+  readonly #samples: number[] = []
   /** The validators' median time minus the local clock, in milliseconds. */
   #ahead = 0
   /**
@@ -65,21 +65,21 @@ export class RoomClock {
    */
   #chainAhead = -Infinity
   /** The newest block timestamp from which chain time was derived. */
-  #readOff = -Infinity
+  #followedTimestamp = -Infinity
   /**
    * Whether a quorum has reported since the start, so that Byzantine nodes cannot have determined
    * the median.
    */
-  #isSure = false
+  #hasSeenQuorum = false
   /**
    * Set while the clocks of all these validators are within the tolerance of room time, so that the
    * median need not be recomputed.
    */
-  #agreed: ValidatorSet['weights'] | null = null
+  #agreedWeights: ValidatorSet['weights'] | null = null
   /** The sender of the last accepted sample. */
-  #latest = ''
+  #lastSender = ''
 
-  constructor(readonly roll = new Roll()) {}
+  constructor(readonly agentIndex = new AgentIndex()) {}
 
   /** Room time minus the local clock, in milliseconds. */
   get ahead(): number {
@@ -91,7 +91,7 @@ export class RoomClock {
     return own + this.ahead
   }
 
-  toOwn(room: number): number {
+  toLocal(room: number): number {
     return room - this.ahead
   }
 
@@ -110,7 +110,7 @@ export class RoomClock {
    */
   follow(timestamp: number, own: number, { slotMs, intervalMs }: { slotMs: number; intervalMs: number }): void {
     const ahead = timestamp - own
-    const isNew = timestamp > this.#readOff
+    const isNew = timestamp > this.#followedTimestamp
     if (ahead - this.#ahead <= intervalMs) {
       if (isNew) this.#chainAhead = -Infinity
       return
@@ -118,40 +118,40 @@ export class RoomClock {
     // A valid block may be one slot ahead (R10). Following every such block would let Byzantine
     // proposers speed up time.
     if (ahead > this.#chainAhead + slotMs || (isNew && ahead < this.#chainAhead)) this.#chainAhead = ahead
-    this.#readOff = timestamp
+    this.#followedTimestamp = timestamp
   }
 
   /**
    * Records the local time elapsed since the last input. A long gap is subtracted from chain time,
    * and `follow` then learns the real elapsed time from newly finalised blocks.
    */
-  pass(ms: number, slotMs: number): void {
-    if (ms > LOST_MS + LOST_SLOTS * slotMs) this.#chainAhead -= ms
+  noteElapsed(ms: number, slotMs: number): void {
+    if (ms > MAX_GAP_MS + MAX_GAP_SLOTS * slotMs) this.#chainAhead -= ms
   }
 
   /**
    * Records the clock in an agent's presence message. Replays of older messages are ignored.
    * @param own the local clock
    */
-  hear(member: string, { time: clock, finalHeight }: Pick<Presence, 'time' | 'finalHeight'>, own: number): void {
-    const words = this.#words
-    const word = WORD * this.roll.numberOf(member)
+  addSample(member: string, { time: clock, finalHeight }: Pick<Presence, 'time' | 'finalHeight'>, own: number): void {
+    const samples = this.#samples
+    const base = SAMPLE_LENGTH * this.agentIndex.numberOf(member)
     // A clock that was set back also reports an earlier time, but unlike a replay it comes with a
     // greater final height.
-    if (clock <= words[word + CLOCK]! && finalHeight <= words[word + FINAL_HEIGHT]!) return
+    if (clock <= samples[base + CLOCK]! && finalHeight <= samples[base + FINAL_HEIGHT]!) return
     const ahead = clock - own
-    if (!this.#hasWord(word) || ahead >= words[word + AHEAD]! || own - words[word + AT]! > KEPT_MS) {
-      words[word + AHEAD] = ahead
-      words[word + AT] = own
+    if (!this.#hasSample(base) || ahead >= samples[base + AHEAD]! || own - samples[base + AT]! > SAMPLE_WINDOW_MS) {
+      samples[base + AHEAD] = ahead
+      samples[base + AT] = own
     }
-    words[word + CLOCK] = clock
-    words[word + FINAL_HEIGHT] = finalHeight
-    this.#latest = member
-    if (!this.#isNear(words[word + AHEAD]!)) this.#agreed = null
+    samples[base + CLOCK] = clock
+    samples[base + FINAL_HEIGHT] = finalHeight
+    this.#lastSender = member
+    if (!this.#isNear(samples[base + AHEAD]!)) this.#agreedWeights = null
   }
 
-  #hasWord(word: number): boolean {
-    return this.#words[word + CLOCK]! >= 0
+  #hasSample(base: number): boolean {
+    return this.#samples[base + CLOCK]! >= 0
   }
 
   #isNear(ahead: number): boolean {
@@ -162,32 +162,32 @@ export class RoomClock {
    * Updates the offset for the current validator set, which includes this node if it votes.
    * @param finalHeight this node's final height
    */
-  settle(own: number, self: string, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
-    if (this.#agreed === weights) {
-      if (!weights.has(this.#latest)) this.#words[WORD * this.roll.numberOf(this.#latest) + CLOCK] = NaN
+  update(own: number, self: string, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
+    if (this.#agreedWeights === weights) {
+      if (!weights.has(this.#lastSender)) this.#samples[SAMPLE_LENGTH * this.agentIndex.numberOf(this.#lastSender) + CLOCK] = NaN
       return
     }
-    this.#weigh(own, weights.get(self) ?? 0, { total, weights }, finalHeight)
+    this.#recomputeOffset(own, weights.get(self) ?? 0, { total, weights }, finalHeight)
   }
 
-  #weigh(own: number, ownWeight: number, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
-    const voices = [{ ahead: 0, weight: ownWeight }]
+  #recomputeOffset(own: number, ownWeight: number, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
+    const offsets = [{ ahead: 0, weight: ownWeight }]
     let areNear = this.#isNear(0)
-    const words = this.#words
-    this.roll.numbers.forEach((number, member) => {
-      const word = WORD * number
-      if (!this.#hasWord(word)) return
+    const samples = this.#samples
+    this.agentIndex.numbers.forEach((number, member) => {
+      const base = SAMPLE_LENGTH * number
+      if (!this.#hasSample(base)) return
       const weight = weights.get(member)
-      if (weight === undefined) return void (words[word + CLOCK] = NaN)
-      const ahead = words[word + AHEAD]!
+      if (weight === undefined) return void (samples[base + CLOCK] = NaN)
+      const ahead = samples[base + AHEAD]!
       areNear &&= this.#isNear(ahead)
-      if (Math.abs(own - words[word + AT]!) <= HEARD_MS && words[word + FINAL_HEIGHT]! + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead, weight })
+      if (Math.abs(own - samples[base + AT]!) <= SAMPLE_EXPIRY_MS && samples[base + FINAL_HEIGHT]! + MAX_SAMPLE_LAG_BLOCKS >= finalHeight) offsets.push({ ahead, weight })
     })
-    const isQuorum = 3 * voices.reduce((sum, { weight }) => sum + weight, 0) > 2 * total
-    if (!isQuorum && this.#isSure) return
-    this.#isSure = isQuorum
-    if (isQuorum && areNear) this.#agreed = weights
-    const median = areNear ? this.#ahead : medianOf(voices)
+    const isQuorum = 3 * offsets.reduce((sum, { weight }) => sum + weight, 0) > 2 * total
+    if (!isQuorum && this.#hasSeenQuorum) return
+    this.#hasSeenQuorum = isQuorum
+    if (isQuorum && areNear) this.#agreedWeights = weights
+    const median = areNear ? this.#ahead : medianOf(offsets)
     if (!this.#isNear(median)) this.#ahead = Math.abs(median) > TOLERANCE_MS ? median : 0
   }
 }
@@ -196,12 +196,12 @@ export class RoomClock {
  * Returns the weighted median. A tie selects the lower value, so that all nodes choose the same
  * clock.
  */
-function medianOf(voices: readonly { ahead: number; weight: number }[]): number {
-  const total = voices.reduce((sum, { weight }) => sum + weight, 0)
+function medianOf(offsets: readonly { ahead: number; weight: number }[]): number {
+  const total = offsets.reduce((sum, { weight }) => sum + weight, 0)
   let weight = 0
-  for (const voice of [...voices].sort((a, b) => a.ahead - b.ahead)) {
-    weight += voice.weight
-    if (2 * weight >= total) return Math.round(voice.ahead)
+  for (const offset of [...offsets].sort((a, b) => a.ahead - b.ahead)) {
+    weight += offset.weight
+    if (2 * weight >= total) return Math.round(offset.ahead)
   }
   return 0
 }

@@ -17,7 +17,7 @@ const LENGTH = 6
  * Builds a store with final blocks 1 to 6, a certificate for the last one, and a losing sibling at
  * each height.
  */
-async function diskWithSiblings() {
+async function storeWithSiblings() {
   const store = new MemoryStore()
   const chain: BlockEntry[] = []
   const siblings: BlockEntry[] = []
@@ -39,7 +39,7 @@ async function diskWithSiblings() {
 
 describe('serving final blocks from a store', () => {
   it('R7: serves the complete final chain and omits its siblings', async () => {
-    const { store, chain } = await diskWithSiblings()
+    const { store, chain } = await storeWithSiblings()
     const reply = decodeMessage(await serveRange(store, 1, 64), ['rangeReply'])
     if (!reply.ok) throw new Error(reply.code)
     expect(reply.value.value.blocks.map(({ header }) => toHex(header.stateRoot))).toEqual(chain.map(({ header }) => toHex(header.stateRoot)))
@@ -77,10 +77,10 @@ describe('serving final blocks from a store', () => {
   })
 
   it('S2: returns the final block of a height only if a certificate proves it', async () => {
-    const { store, chain } = await diskWithSiblings()
+    const { store, chain } = await storeWithSiblings()
     for (const { height, header } of chain) expect((await finalBlockAt(store, height))?.header.stateRoot).toEqual(header.stateRoot)
-    const lonely = new MemoryStore()
-    await lonely.commit({ ...EMPTY_BATCH, blocks: [storedBlock(chain[0]!)], final: { height: 2, hash: chain[1]!.hash } })
-    expect(await finalBlockAt(lonely, 1)).toBeNull()
+    const uncertified = new MemoryStore()
+    await uncertified.commit({ ...EMPTY_BATCH, blocks: [storedBlock(chain[0]!)], final: { height: 2, hash: chain[1]!.hash } })
+    expect(await finalBlockAt(uncertified, 1)).toBeNull()
   })
 })

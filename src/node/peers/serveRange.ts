@@ -38,11 +38,11 @@ interface FinalRange {
 function finalRange(source: RangeSource, from: number, count: number): FinalRange | null {
   const stored = source.range(from, count)
   const byHash = new Map(stored.map(block => [block.hash, block]))
-  for (const last of lastsOf(stored)) {
+  for (const last of candidateEnds(stored)) {
     const proof = source.certificate(last.height)
     const certificate = proof?.hash === last.hash ? decode(Certificate, proof.bytes) : null
     if (certificate?.ok !== true) continue
-    const blocks = linkedDown(byHash, last, from)
+    const blocks = chainEndingAt(byHash, last, from)
     if (blocks !== null) return { blocks, certificate: certificate.value }
   }
   return null
@@ -53,7 +53,7 @@ function finalRange(source: RangeSource, from: number, count: number): FinalRang
  * downwards, and then upwards beyond it. The nearest certificate beyond the range is preferred
  * because the requester cannot know the validator sets of later ones (R12).
  */
-function lastsOf(stored: readonly StoredBlock[]): StoredBlock[] {
+function candidateEnds(stored: readonly StoredBlock[]): StoredBlock[] {
   const near = stored.findIndex(({ height }) => height >= stored[0]!.height + MAX_RANGE_BLOCKS)
   return near < 0 ? stored.toReversed() : [...stored.slice(0, near).reverse(), ...stored.slice(near)]
 }
@@ -62,12 +62,12 @@ function lastsOf(stored: readonly StoredBlock[]): StoredBlock[] {
  * Returns the chain from height `from` to `last` in ascending order, or null if a block is missing
  * or the chain does not fit into one reply.
  */
-function linkedDown(byHash: ReadonlyMap<string, StoredBlock>, last: StoredBlock, from: number): Block[] | null {
+function chainEndingAt(byHash: ReadonlyMap<string, StoredBlock>, last: StoredBlock, from: number): Block[] | null {
   const blocks: Block[] = []
-  let room = MAX_REPLY_BYTES
+  let bytesLeft = MAX_REPLY_BYTES
   for (let at: StoredBlock | undefined = last; at !== undefined;) {
     const block = decode(Block, at.bytes)
-    if (!block.ok || (room -= at.bytes.length + 4) < 0) return null
+    if (!block.ok || (bytesLeft -= at.bytes.length + 4) < 0) return null
     blocks.push(block.value)
     if (at.height === from) return blocks.reverse()
     at = byHash.get(toHex(block.value.header.parent))
@@ -97,7 +97,7 @@ export async function finalBlockAt(store: Pick<NodeStore, 'range' | 'certificate
 async function readRange(store: Pick<NodeStore, 'range' | 'certificate'>, from: number, count: number): Promise<RangeSource> {
   const stored = await store.range(from, count)
   const certificates = new Map<number, StoredCertificate>()
-  for (const last of lastsOf(stored)) {
+  for (const last of candidateEnds(stored)) {
     const { height, hash } = last
     const proof = await store.certificate('finalise', height)
     if (proof?.hash !== hash) continue

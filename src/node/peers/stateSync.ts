@@ -15,9 +15,9 @@ import type { MessageOf } from '../../core/wire'
 import { StateIndex } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
 import { DIFFERENT_SET, rootBytes, SnapshotSync } from '../../core/sync/snapshotSync'
-import type { Ask, SyncOutcome, SyncProgress } from '../../core/sync/snapshotSync'
+import type { SnapshotSyncRequest, SyncOutcome, SyncProgress } from '../../core/sync/snapshotSync'
 import { blockHash } from '../../core/signing'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { PeerId, StoredChunk } from '../ports'
 import { SNAPSHOT_EVERY } from '../disk/snapshots'
 import { AncestryProbes } from './ancestryProbes'
@@ -32,11 +32,11 @@ export const STATE_SYNC_FROM = 2 * SNAPSHOT_EVERY
  * The minimum lag for state sync when peers have pruned the missing blocks. A single missing block
  * arrives without it.
  */
-const LEAST_BEHIND = 2
+const MIN_LAG_BLOCKS = 2
 /** The delay after a failed attempt. The node requests blocks in the meantime. */
 const RETRY_MS = 10_000
 /** The number of request slots reserved for the node's other requests. */
-const SPARED_REQUESTS = 4
+const RESERVED_REQUESTS = 4
 
 /** The progress of a sync, for display. Times are local, in milliseconds. */
 export interface StateSyncProgress extends SyncProgress {
@@ -52,12 +52,12 @@ export class StateSync {
   #doneBefore = 0
   #retryAt = 0
   /** The roots of the chunks that are already stored. */
-  readonly #kept = new Set<string>()
+  readonly #storedRoots = new Set<string>()
   /**
    * Peers that could not supply the blocks above this node's final block, presumably because they
    * pruned them.
    */
-  readonly #pruned = new Set<PeerId>()
+  readonly #prunedPeers = new Set<PeerId>()
   readonly probes: AncestryProbes
 
   /**
@@ -65,10 +65,10 @@ export class StateSync {
    *   leaves a gap in the history
    */
   constructor(
-    readonly desk: Desk,
-    readonly keepsAll = false
+    readonly context: NodeContext,
+    readonly isArchive = false
   ) {
-    this.probes = new AncestryProbes(desk)
+    this.probes = new AncestryProbes(context)
   }
 
   get active(): boolean {
@@ -82,8 +82,8 @@ export class StateSync {
   }
 
   /** Records that a peer could not supply a range that it should have. */
-  noteBlocksGone(peer: PeerId): void {
-    this.#pruned.add(peer)
+  noteBlocksPruned(peer: PeerId): void {
+    this.#prunedPeers.add(peer)
   }
 
   /**
@@ -94,30 +94,30 @@ export class StateSync {
    * as this node. All peers that claim a lead must have been asked first, since a peer with a false
    * claim has no blocks either.
    */
-  #behind(): number {
-    const { peers, tree } = this.desk
+  #lagForSync(): number {
+    const { peers, tree } = this.context
     const { height } = tree.final
     // This is the usual case, and it avoids scanning all peers several times.
-    if (peers.furthest(height) < Math.min(LEAST_BEHIND, STATE_SYNC_FROM)) return 0
-    const ahead = peers.aheadOf(height + LEAST_BEHIND - 1)
-    if (ahead.length > 0 && ahead.every(peer => this.#pruned.has(peer))) return peers.furthest(height)
-    const distance = this.desk.behind
-    return this.keepsAll || distance < STATE_SYNC_FROM ? 0 : distance
+    if (peers.maxLead(height) < Math.min(MIN_LAG_BLOCKS, STATE_SYNC_FROM)) return 0
+    const ahead = peers.aheadOf(height + MIN_LAG_BLOCKS - 1)
+    if (ahead.length > 0 && ahead.every(peer => this.#prunedPeers.has(peer))) return peers.maxLead(height)
+    const distance = this.context.blocksBehind
+    return this.isArchive || distance < STATE_SYNC_FROM ? 0 : distance
   }
 
   /**
    * Starts a sync if this node is far enough behind, or advances the current one.
    * @returns the local time at which to call again
    */
-  pursue(now: number): number {
+  tick(now: number): number {
     const source = this.#sync?.source ?? null
-    if (source !== null && this.desk.peers.conflictsWith(source)) this.#end(0)
+    if (source !== null && this.context.peers.conflictsWith(source)) this.#end(0)
     this.#begin(now)
     const sync = this.#sync
     if (sync === null) return Infinity
-    const { peers } = this.desk
-    sync.setPeers(peers.aheadOf(this.desk.tree.final.height + LEAST_BEHIND - 1))
-    for (const ask of sync.wants(now, MAX_REQUESTS - SPARED_REQUESTS - this.desk.requestCount)) {
+    const { peers } = this.context
+    sync.setPeers(peers.aheadOf(this.context.tree.final.height + MIN_LAG_BLOCKS - 1))
+    for (const ask of sync.nextRequests(now, MAX_REQUESTS - RESERVED_REQUESTS - this.context.requestCount)) {
       const id = this.#send(ask)
       if (id === null) break
       sync.sent(id, ask)
@@ -133,29 +133,29 @@ export class StateSync {
    * descends from genesis.
    */
   get #checksAncestry(): boolean {
-    return this.desk.tree.final.height > 0 && historiesCanConflict(this.desk.genesis)
+    return this.context.tree.final.height > 0 && historiesCanConflict(this.context.genesis)
   }
 
   #begin(now: number): void {
-    const { tree, genesis } = this.desk
+    const { tree, genesis } = this.context
     const { final } = tree
     if (this.#sync !== null || now < this.#retryAt || final.state === null) return
-    const behind = this.#behind()
+    const behind = this.#lagForSync()
     if (behind === 0) return
-    this.#pruned.clear()
+    this.#prunedPeers.clear()
     this.#chunksSince = null
-    this.#sync = new SnapshotSync(lightNetwork(genesis), trustedOf(final), final.state, final.height + LEAST_BEHIND - 1)
-    this.desk.event({ kind: 'state-sync', step: 'begun', height: final.height, detail: `${behind} blocks behind` })
+    this.#sync = new SnapshotSync(lightNetwork(genesis), trustedStateOf(final), final.state, final.height + MIN_LAG_BLOCKS - 1)
+    this.context.event({ kind: 'state-sync', step: 'begun', height: final.height, detail: `${behind} blocks behind` })
   }
 
-  #send(ask: Ask): number | null {
+  #send(ask: SnapshotSyncRequest): number | null {
     switch (ask.kind) {
       case 'manifest':
-        return this.desk.request(ask.peer, 'manifestRequest', { above: ask.above })
+        return this.context.request(ask.peer, 'manifestRequest', { above: ask.above })
       case 'stateHeader':
-        return this.desk.request(ask.peer, 'stateHeaderRequest', ask.query)
+        return this.context.request(ask.peer, 'stateHeaderRequest', ask.query)
       case 'chunks':
-        return this.desk.request(ask.peer, 'chunksRequest', { roots: rootBytes(ask.roots) })
+        return this.context.request(ask.peer, 'chunksRequest', { roots: rootBytes(ask.roots) })
     }
   }
 
@@ -164,7 +164,7 @@ export class StateSync {
     this.probes.clear()
     this.#retryAt = retryAt
     if (retryAt > 0)
-      this.desk.event({ kind: 'state-sync', step: 'given-up', height: this.desk.tree.final.height, detail: 'no peer has a verifiable snapshot' })
+      this.context.event({ kind: 'state-sync', step: 'given-up', height: this.context.tree.final.height, detail: 'no peer has a verifiable snapshot' })
   }
 
   // ------------------------------------------------------------------------------ Handling replies
@@ -173,7 +173,7 @@ export class StateSync {
     const sync = this.#sync
     this.probes.failed(id)
     if (sync?.failed(id, now) !== true) return
-    this.desk.event({ kind: 'state-sync', step: 'unanswered', height: this.desk.tree.final.height, detail: from.slice(-8) })
+    this.context.event({ kind: 'state-sync', step: 'unanswered', height: this.context.tree.final.height, detail: from.slice(-8) })
   }
 
   take(id: number, from: PeerId, { kind, value }: MessageOf<'stateHeaderReply' | 'manifestReply' | 'chunksReply'>, now: number): void {
@@ -182,25 +182,25 @@ export class StateSync {
     const before = sync.phase
     const reason =
       kind === 'manifestReply'
-        ? sync.takeManifest(id, value)
+        ? sync.handleManifest(id, value)
         : kind === 'stateHeaderReply'
-          ? sync.takeStateHeader(id, value.headers[0] ?? null)
-          : sync.takeChunks(id, value.chunks)
+          ? sync.handleStateHeader(id, value.headers[0] ?? null)
+          : sync.handleChunks(id, value.chunks)
     // An honest peer on a conflicting history has different validator sets, so that alone is not
     // penalised.
     if (reason !== null && !(reason === DIFFERENT_SET && this.#checksAncestry)) {
-      this.desk.penalise(from, reason)
-      this.desk.event({ kind: 'state-sync', step: 'refused', height: this.desk.tree.final.height, detail: `${from.slice(-8)}: ${reason}` })
+      this.context.penalise(from, reason)
+      this.context.event({ kind: 'state-sync', step: 'refused', height: this.context.tree.final.height, detail: `${from.slice(-8)}: ${reason}` })
     }
-    const fresh = sync.takeFresh()
-    if (fresh.length > 0) this.desk.effect({ type: 'keepChunks', chunks: fresh })
-    if (sync.phase === 'stored' && before !== 'stored') this.#askDisk(sync, now)
+    const fresh = sync.drainNewChunks()
+    if (fresh.length > 0) this.context.effect({ type: 'keepChunks', chunks: fresh })
+    if (sync.phase === 'stored' && before !== 'stored') this.#findStoredChunks(sync, now)
   }
 
-  #askDisk(sync: SnapshotSync, now: number): void {
+  #findStoredChunks(sync: SnapshotSync, now: number): void {
     this.#chunksSince = now
     this.#doneBefore = sync.progress.done
-    this.desk.effect({ type: 'findChunks', roots: sync.missing() })
+    this.context.effect({ type: 'findChunks', roots: sync.missing() })
   }
 
   /**
@@ -208,8 +208,8 @@ export class StateSync {
    * @param last true if no more stored chunks will follow
    */
   takeStored(chunks: readonly StoredChunk[], last: boolean): void {
-    for (const { root } of chunks) this.#kept.add(root)
-    this.#sync?.takeStored(chunks, last)
+    for (const { root } of chunks) this.#storedRoots.add(root)
+    this.#sync?.handleStoredChunks(chunks, last)
     if (this.#sync !== null) this.#doneBefore = Math.max(this.#doneBefore, this.#sync.progress.done)
   }
 
@@ -217,12 +217,12 @@ export class StateSync {
    * Call this after the node stores a snapshot of its own, because the store may then have deleted
    * the chunks that the snapshot does not reference.
    */
-  forgetKept(): void {
-    this.#kept.clear()
+  clearStoredRoots(): void {
+    this.#storedRoots.clear()
   }
 
-  noteKept(roots: readonly string[]): void {
-    for (const root of roots) this.#kept.add(root)
+  noteStoredRoots(roots: readonly string[]): void {
+    for (const root of roots) this.#storedRoots.add(root)
   }
 
   /**
@@ -230,31 +230,31 @@ export class StateSync {
    * incomplete, if the state conflicts with this node's history, or if the node has caught up in
    * the meantime.
    */
-  takeOutcome(): { entry: BlockEntry; outcome: SyncOutcome; kept: ReadonlySet<string> } | null {
+  takeOutcome(): { entry: BlockEntry; outcome: SyncOutcome; storedRoots: ReadonlySet<string> } | null {
     const sync = this.#sync
     if (sync?.phase !== 'complete') return null
     const source = sync.source!
-    if (this.probes.isOpen(source) || this.desk.peers.conflictsWith(source)) return null
+    if (this.probes.isOpen(source) || this.context.peers.conflictsWith(source)) return null
     const { bytes, done, peers } = sync.progress
-    const kept = this.#doneBefore
+    const alreadyStored = this.#doneBefore
     const outcome = sync.outcome(new StateIndex())
     this.#end(0)
     const { header, signature, transactions } = outcome.block
-    if (header.height < this.desk.tree.final.height + LEAST_BEHIND) return null
-    if (this.#checksAncestry && contradicts(outcome.state, this.desk.tree.final)) {
-      this.desk.peers.noteConflict(source)
+    if (header.height < this.context.tree.final.height + MIN_LAG_BLOCKS) return null
+    if (this.#checksAncestry && contradicts(outcome.state, this.context.tree.final)) {
+      this.context.peers.noteConflict(source)
       return null
     }
-    const entry = rootEntry(blockHash(this.desk.networkId, header), header, outcome.state, signature, transactions)
-    this.desk.event({
+    const entry = rootEntry(blockHash(this.context.networkId, header), header, outcome.state, signature, transactions)
+    this.context.event({
       kind: 'state-sync',
       step: 'complete',
       height: header.height,
-      detail: `${done} chunks, ${kept} of them already stored, ${bytes} bytes, ${peers} peers`
+      detail: `${done} chunks, ${alreadyStored} of them already stored, ${bytes} bytes, ${peers} peers`
     })
-    const roots = new Set(this.#kept)
-    this.#kept.clear()
-    return { entry, outcome, kept: roots }
+    const roots = new Set(this.#storedRoots)
+    this.#storedRoots.clear()
+    return { entry, outcome, storedRoots: roots }
   }
 }
 
@@ -268,6 +268,6 @@ function contradicts(later: WorldState, final: BlockEntry): boolean {
 }
 
 /** Uses a block that this node has executed itself as the trusted starting point. */
-function trustedOf({ height, hash, header, state }: BlockEntry): TrustedState {
+function trustedStateOf({ height, hash, header, state }: BlockEntry): TrustedState {
   return { height, hash: hashBytesOf(hash), stateRoot: header.stateRoot, timestamp: header.timestamp, sets: state!.sets }
 }

@@ -23,7 +23,7 @@ import { historiesCanConflict } from './conflicts'
 import { finalBlockAt } from './serveRange'
 
 /** The interval between comparisons with the authority's chain while it stays connected. */
-const LOOK_MS = 15_000
+const AUTHORITY_CHECK_MS = 15_000
 /** The interval between comparisons with other peers, which are checked in turn. */
 const SURVEY_MS = 3000
 /** The minimum time before the same peer is compared again. */
@@ -31,11 +31,11 @@ const RESURVEY_MS = 30_000
 
 type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
 
-export class Whereabouts {
+export class DivergenceMonitor {
   parted: Status['parted'] = null
   /** The authority's peer id at the last check. */
-  #seen: PeerId | null = null
-  #lookAt = 0
+  #authorityPeer: PeerId | null = null
+  #nextAuthorityCheckAt = 0
   /** The result of the last comparison with each connected peer. */
   #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
   #surveyAt = 0
@@ -63,18 +63,18 @@ export class Whereabouts {
   follow(now: number): void {
     const { core } = this
     if (this.parted !== null) return
-    if (hasNewerRules(core)) return this.#find('rules')
+    if (hasNewerRules(core)) return this.#report('rules')
     const { authority } = core.genesis
     const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
-    if (peer !== null && core.peers.conflictsWith(peer)) return this.#find('chain')
+    if (peer !== null && core.peers.conflictsWith(peer)) return this.#report('chain')
     if (historiesCanConflict(core.genesis)) this.#survey(now, peer)
-    if (peer === null || (peer === this.#seen && now < this.#lookAt)) {
-      if (peer === null) this.#seen = null
+    if (peer === null || (peer === this.#authorityPeer && now < this.#nextAuthorityCheckAt)) {
+      if (peer === null) this.#authorityPeer = null
       return
     }
-    this.#seen = peer
-    this.#lookAt = now + LOOK_MS
-    void this.#look(peer)
+    this.#authorityPeer = peer
+    this.#nextAuthorityCheckAt = now + AUTHORITY_CHECK_MS
+    void this.#checkAuthority(peer)
   }
 
   /**
@@ -102,15 +102,15 @@ export class Whereabouts {
    * Reports divergence immediately, because the authority's recovery checkpoint names a block that
    * this node cannot finalise.
    */
-  refused(): void {
-    if (this.parted === null) this.#find('chain')
+  noteCheckpointRejected(): void {
+    if (this.parted === null) this.#report('chain')
   }
 
-  async #look(peer: PeerId): Promise<void> {
-    if ((await this.#contradicts(peer).catch(() => false)) && this.parted === null) this.#find('chain')
+  async #checkAuthority(peer: PeerId): Promise<void> {
+    if ((await this.#contradicts(peer).catch(() => false)) && this.parted === null) this.#report('chain')
   }
 
-  #find(parted: 'chain' | 'rules'): void {
+  #report(parted: 'chain' | 'rules'): void {
     this.parted = parted
     this.onFound(parted)
   }
@@ -125,10 +125,10 @@ export class Whereabouts {
     const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height, finalHeight: height, finalHash: hashBytes }
     const reply = await this.ask(peer, 'helloRequest', encodeMessage('helloRequest', hello))
     if (!reply.ok || reply.value.kind !== 'helloReply' || reply.value.value.finalHeight === 0) return false
-    const there = reply.value.value
-    if (there.finalHeight <= height) {
-      const own = there.finalHeight === height ? hash : await this.#finalAt(there.finalHeight)
-      return own !== null && own !== toHex(there.finalHash)
+    const theirHello = reply.value.value
+    if (theirHello.finalHeight <= height) {
+      const own = theirHello.finalHeight === height ? hash : await this.#finalAt(theirHello.finalHeight)
+      return own !== null && own !== toHex(theirHello.finalHash)
     }
     // Request the single block first, which works if it has its own certificate. Otherwise request
     // a range that reaches the next certificate.

@@ -1,6 +1,6 @@
 /** An in-memory plot folder, for tests and for browsers without persistent storage. */
 import { PlotError } from './plotDisk'
-import type { PlotDisk, PlotFolder } from './plotDisk'
+import type { PlotFileHandle, PlotFolder } from './plotDisk'
 
 /** A file whose buffer grows by doubling, so that a plot is not copied for every part written. */
 class MemoryFile {
@@ -30,7 +30,7 @@ export class MemoryFolder implements PlotFolder {
     return [...this.files.keys()]
   }
 
-  async open(name: string): Promise<PlotDisk> {
+  async open(name: string): Promise<PlotFileHandle> {
     const file = this.files.get(name) ?? new MemoryFile()
     this.files.set(name, file)
     return {

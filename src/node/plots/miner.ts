@@ -3,11 +3,11 @@
  * known, two blocks ahead, passes the answers to the node and registers completed plots. The node
  * never waits for the miner.
  */
-import { equalBytes, fromHex, hexOf, toHex } from '../../core/bytes'
-import { decodeChecked } from '../../core/codec'
+import { equalBytes, fromHex, cachedHex, toHex } from '../../core/bytes'
+import { decodeTrusted } from '../../core/codec'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { claimIn } from '../../core/families/spacetime/claim'
-import type { OutsideAnswer } from '../../core/families/spacetime/proofBook'
+import { decodeSpaceClaim } from '../../core/families/spacetime/claim'
+import type { ExternalAnswer } from '../../core/families/spacetime/proofBook'
 import { SpaceParameters, windowSlots } from '../../core/families/spacetime/rules'
 import { MAX_PLOTS_PER_OWNER, PLOT_BYTES } from '../../core/limits'
 import type { Result } from '../../core/result'
@@ -17,15 +17,15 @@ import { ledgerOf } from '../../core/state/provedSpace'
 import type { WorldState } from '../../core/state/worldState'
 import { AUTO_PLOT_LEAVES, plotSeedAt } from '../../agent/plotting'
 import type { Failure as ApiFailure, Result as ApiResult } from '../../bridge/api'
-import type { PlotView, ScanName, SpaceView, SpaceWish } from '../../bridge/space'
+import type { PlotView, ScanName, SpaceView, SpaceCommand } from '../../bridge/space'
 import type { Intent } from '../messages'
 import type { NodeCore } from '../nodeCore'
-import { spaceCounts } from '../turns/keepMembership'
+import { usesProofOfSpace } from '../turns/keepMembership'
 import { leavesFor } from './plotService'
-import { samplingOf, SCANS } from './samplingOf'
-import type { KeptPlot, PlotQuestion, PlotThread } from './plotService'
-import { recordSaid } from './plotRecord'
-import { worthOf } from './worth'
+import { samplingOf, SCAN_MODES } from './samplingOf'
+import type { PlotFileView, PlotQuestion, PlotThread } from './plotService'
+import { describePlotStats } from './plotRecord'
+import { spaceStandingOf } from './worth'
 import { PAGE_FUNCTION } from '../../core/space'
 import { challengeOf } from '../../core/pages/question'
 
@@ -33,49 +33,49 @@ import { challengeOf } from '../../core/pages/question'
  * The number of heights between attempts to register a plot. An earlier attempt may be in a block
  * that is not final yet.
  */
-const PATIENCE_HEIGHTS = 8
+const REGISTER_RETRY_HEIGHTS = 8
 
-const sizesUpTo = (most: number): number[] => Array.from({ length: 32 - Math.clz32(most / PLOT_BYTES.least) }, (_, power) => PLOT_BYTES.least * 2 ** power)
-const inMiB = (bytes: number): number => Math.floor(bytes / PLOT_BYTES.least)
+const sizesUpTo = (maxBytes: number): number[] => Array.from({ length: 32 - Math.clz32(maxBytes / PLOT_BYTES.min) }, (_, power) => PLOT_BYTES.min * 2 ** power)
+const inMiB = (bytes: number): number => Math.floor(bytes / PLOT_BYTES.min)
 /**
  * The number of heights whose best answers are shown, which is as many as fit on one line on a
  * phone.
  */
-const KEPT_BEST = 32
+const MAX_BEST_HEIGHTS = 32
 /**
  * The fraction of a block interval spent reading plots, so that the answer is ready before the next
  * challenge.
  */
-const READING_PART = 0.8
+const READ_TIME_FRACTION = 0.8
 /** The counters before the first challenge. */
-const NOTHING = { challenges: 0, answers: 0, late: 0 }
+const ZERO_COUNTS = { challenges: 0, answers: 0, late: 0 }
 
 export interface MinerHost {
   readonly core: NodeCore
   /** Returns the room's time in ms. */
   now(): number
   submit(intent: Intent): Promise<Result<{ id: string }>>
-  found(challenge: Uint8Array, answer: OutsideAnswer): void
+  found(challenge: Uint8Array, answer: ExternalAnswer): void
   /** Increments one of the node's metrics. */
-  count(what: keyof typeof NOTHING): void
-  say(text: string): void
+  count(what: keyof typeof ZERO_COUNTS): void
+  log(text: string): void
 }
 
 export class Miner {
-  #asked = ''
-  #kept: readonly KeptPlot[] = []
-  readonly #tried = new Map<string, number>()
-  readonly #counts = { ...NOTHING }
+  #lastChallengeKey = ''
+  #plots: readonly PlotFileView[] = []
+  readonly #registerAttempts = new Map<string, number>()
+  readonly #counts = { ...ZERO_COUNTS }
 
-  #place: SpaceView['place'] = 'memory'
+  #location: SpaceView['place'] = 'memory'
   #threads: number
   /**
    * The user's time limit for an answer. The limit derived from the block interval is usually
    * shorter.
    */
-  #answerMs = 60_000
+  #answerTimeoutMs = 60_000
   #scan: ScanName = 'whole'
-  #cardTimes: number | null = null
+  #gpuSpeedup: number | null = null
   /** The best answer at each recent height, as N where one leaf in N scores that well. */
   readonly #best = new Map<number, number>()
   /**
@@ -90,7 +90,7 @@ export class Miner {
     readonly thread: PlotThread,
     readonly cores: number,
     /** The largest plot size that the storage supports, in bytes. */
-    readonly most: number = PLOT_BYTES.most
+    readonly maxPlotBytes: number = PLOT_BYTES.max
   ) {
     // Leave half of the cores for the node and the user.
     this.#threads = Math.max(1, Math.floor(cores / 2))
@@ -98,13 +98,13 @@ export class Miner {
 
   async open(): Promise<void> {
     await this.thread.useThreads(this.#threads)
-    this.#place = await this.thread.open(this.host.core.publicKey)
-    await this.#look()
+    this.#location = await this.thread.open(this.host.core.publicKey)
+    await this.#refresh()
   }
 
-  async #look(): Promise<void> {
-    this.#kept = await this.thread.plots()
-    this.#cardTimes = await this.thread.cardTimes()
+  async #refresh(): Promise<void> {
+    this.#plots = await this.thread.plots()
+    this.#gpuSpeedup = await this.thread.cardTimes()
     this.#register()
   }
 
@@ -114,7 +114,7 @@ export class Miner {
 
   /** Returns this agent's registered plots that have a local file, by root. */
   #registered(state: WorldState): Map<string, Plot> {
-    const files = new Set(this.#kept.map(({ root }) => root))
+    const files = new Set(this.#plots.map(({ root }) => root))
     const own = state.plots().filter(({ owner, root }) => equalBytes(owner, this.host.core.publicKey) && files.has(toHex(root)))
     return new Map(own.map(plot => [toHex(plot.root), plot]))
   }
@@ -124,7 +124,7 @@ export class Miner {
    * is excluded, because it lives in memory.
    */
   #missing(state: WorldState | null): number[] {
-    const files = new Set(this.#kept.map(({ root }) => root))
+    const files = new Set(this.#plots.map(({ root }) => root))
     const own = (state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, this.host.core.publicKey))
     return own.filter(({ leaves, root }) => leaves > AUTO_PLOT_LEAVES && !files.has(toHex(root))).map(({ leaves }) => leaves)
   }
@@ -133,31 +133,31 @@ export class Miner {
    * Sends any new challenge to the plot thread. Call this after every input, since each new block
    * brings a new challenge.
    */
-  follow(): void {
+  tick(): void {
     const state = this.#state
-    if (state === null || this.#kept.length === 0) return
+    if (state === null || this.#plots.length === 0) return
     const { config, chain, height } = state
     const family = this.host.core.rules.familyOf(state)
     // A window's challenge is sent one slot before the window opens.
     const waited = this.host.now() + config.slotMs - family.dueAt(state)
     const window = Math.max(0, Math.floor(waited / (windowSlots(config) * config.slotMs)))
-    const key = `${hexOf(chain.seed)}/${window}`
-    if (key === this.#asked) return
-    this.#asked = key
+    const key = `${cachedHex(chain.seed)}/${window}`
+    if (key === this.#lastChallengeKey) return
+    this.#lastChallengeKey = key
     this.#countWins()
-    if (this.#kept.some(({ state }) => state !== 'whole')) void this.#look()
+    if (this.#plots.some(({ state }) => state !== 'whole')) void this.#refresh()
     else this.#register()
-    if (!spaceCounts(this.host.core)) return
+    if (!usesProofOfSpace(this.host.core)) return
     // The next block is already due, and the head's beacon determines the challenge for the block
     // after it. Shares answer that later challenge too.
     const sampling = samplingOf(this.#scan, state)
     const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
     const after = { challenge: challengeOf(chain.seed, height + 2, 0), difficulty: state.knowsShares ? ledgerOf(state).difficulty : 0, sampling }
-    void this.#ask(
+    void this.#answerChallenges(
       family.name === 'spacetime' ? [next, after] : [after],
       height + 1,
       [...this.#registered(state).keys()],
-      Math.min(this.#answerMs, READING_PART * config.blockIntervalMs)
+      Math.min(this.#answerTimeoutMs, READ_TIME_FRACTION * config.blockIntervalMs)
     )
   }
 
@@ -166,7 +166,7 @@ export class Miner {
     const { height } = tree.final
     let block: BlockEntry | undefined = tree.final
     for (; block !== undefined && block.height > (this.#countedTo ?? height); block = tree.get(block.parent)) {
-      const claim = equalBytes(block.header.proposer, publicKey) ? claimIn(block.header.claim) : null
+      const claim = equalBytes(block.header.proposer, publicKey) ? decodeSpaceClaim(block.header.claim) : null
       if (claim === null) continue
       const root = toHex(tree.final.state!.plotAt(claim.plot).root)
       this.#wins.set(root, (this.#wins.get(root) ?? 0) + 1)
@@ -175,10 +175,10 @@ export class Miner {
   }
 
   /** @param height the height of the block to be proposed */
-  async #ask(questions: readonly PlotQuestion[], height: number, roots: readonly string[], patienceMs: number): Promise<void> {
+  async #answerChallenges(questions: readonly PlotQuestion[], height: number, roots: readonly string[], timeoutMs: number): Promise<void> {
     if (roots.length === 0) return
     this.#count('challenges')
-    const answers = await this.thread.answer(questions, roots, patienceMs)
+    const answers = await this.thread.answer(questions, roots, timeoutMs)
     for (const [i, answer] of answers.entries()) if (answer !== null) this.host.found(questions[i]!.challenge, answer)
     if (answers[0] === null) this.#count('late')
     else this.#count('answers')
@@ -189,10 +189,10 @@ export class Miner {
   #noteBest(height: number, score: Uint8Array): void {
     const first = new DataView(score.buffer, score.byteOffset).getUint32(0)
     this.#best.set(height, Math.max(this.#best.get(height) ?? 0, Math.round(2 ** 32 / (first + 1))))
-    for (const oldest of this.#best.keys()) if (this.#best.size > KEPT_BEST) this.#best.delete(oldest)
+    for (const oldest of this.#best.keys()) if (this.#best.size > MAX_BEST_HEIGHTS) this.#best.delete(oldest)
   }
 
-  #count(what: keyof typeof NOTHING): void {
+  #count(what: keyof typeof ZERO_COUNTS): void {
     this.#counts[what]++
     this.host.count(what)
   }
@@ -204,33 +204,33 @@ export class Miner {
   #register(): void {
     const state = this.#state
     const { core } = this.host
-    if (state === null || !state.asksForPages || core.agent(core.publicKey) === null || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_PLOT))
+    if (state === null || !state.requiresPagedPlots || core.agent(core.publicKey) === null || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_PLOT))
       return
     const known = this.#registered(state)
-    const next = this.#kept.find(
-      ({ root }) => root !== null && !known.has(root) && (this.#tried.get(root) ?? -PATIENCE_HEIGHTS) + PATIENCE_HEIGHTS <= state.height
+    const next = this.#plots.find(
+      ({ root }) => root !== null && !known.has(root) && (this.#registerAttempts.get(root) ?? -REGISTER_RETRY_HEIGHTS) + REGISTER_RETRY_HEIGHTS <= state.height
     )
     if (next === undefined) return
-    this.#tried.set(next.root!, state.height)
+    this.#registerAttempts.set(next.root!, state.height)
     void this.host
       .submit({ kind: 'plot', seed: fromHex(next.seed!)!, leaves: next.leaves, leafFunction: PAGE_FUNCTION, root: fromHex(next.root!)! })
-      .then(result => this.host.say(result.ok ? `Registering a plot with ${next.leaves} leaves.` : `Could not register the plot: ${result.detail}`))
+      .then(result => this.host.log(result.ok ? `Registering a plot with ${next.leaves} leaves.` : `Could not register the plot: ${result.detail}`))
   }
 
   // ----------------------------------------------------------------------------------- public API
 
-  async wish(command: SpaceWish | null): Promise<ApiResult<SpaceView>> {
+  async runCommand(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
     // Storage errors already carry a message for the user.
     const failure =
       command === null
         ? null
-        : await this.#do(command).catch((error: unknown): ApiFailure => ({ ok: false, code: 'plot-refused', message: (error as Error).message }))
+        : await this.#execute(command).catch((error: unknown): ApiFailure => ({ ok: false, code: 'plot-refused', message: (error as Error).message }))
     if (failure !== null) return failure
-    await this.#look()
+    await this.#refresh()
     return { ok: true, value: this.#view() }
   }
 
-  async #do(command: SpaceWish): Promise<ApiFailure | null> {
+  async #execute(command: SpaceCommand): Promise<ApiFailure | null> {
     switch (command.kind) {
       case 'make':
         return this.#make(command.bytes)
@@ -241,20 +241,20 @@ export class Miner {
         await this.thread.useThreads(command.count)
         return null
       case 'patience':
-        this.#answerMs = command.answerMs
+        this.#answerTimeoutMs = command.answerMs
         return null
       case 'scan':
-        if (!SCANS.includes(command.how)) return { ok: false, code: 'bad-scan', message: `The scan mode must be one of: ${SCANS.join(', ')}.` }
+        if (!SCAN_MODES.includes(command.how)) return { ok: false, code: 'bad-scan', message: `The scan mode must be one of: ${SCAN_MODES.join(', ')}.` }
         this.#scan = command.how
         return null
       case 'card':
-        await this.thread.tryCard()
+        await this.thread.measureGpu()
         return null
       case 'pause':
         await this.thread.pause()
         return null
       case 'resume': {
-        const plot = this.#kept.find(({ name }) => name === command.plot)
+        const plot = this.#plots.find(({ name }) => name === command.plot)
         if (plot?.seed != null) await this.thread.make(fromHex(plot.seed)!, plot.leaves)
         return null
       }
@@ -268,8 +268,8 @@ export class Miner {
   }
 
   /** The largest allowed plot size, which also depends on the room's rules. */
-  get #most(): number {
-    return this.#state?.knowsShares === true ? this.most : Math.min(this.most, PLOT_BYTES.most)
+  get #maxBytes(): number {
+    return this.#state?.knowsShares === true ? this.maxPlotBytes : Math.min(this.maxPlotBytes, PLOT_BYTES.max)
   }
 
   /**
@@ -277,16 +277,16 @@ export class Miner {
    * of the maximum size.
    */
   async #make(bytes: number): Promise<ApiFailure | null> {
-    const most = this.#most
-    if (!(bytes >= PLOT_BYTES.least && bytes < Infinity)) return { ok: false, code: 'bad-plot', message: 'A plot must be at least 1 MiB.' }
-    const size = Math.min(bytes, most)
+    const maxBytes = this.#maxBytes
+    if (!(bytes >= PLOT_BYTES.min && bytes < Infinity)) return { ok: false, code: 'bad-plot', message: 'A plot must be at least 1 MiB.' }
+    const size = Math.min(bytes, maxBytes)
     const count = Math.floor(bytes / size)
-    const places = MAX_PLOTS_PER_OWNER - 1 - this.#kept.length
-    if (count > places)
+    const freeSlots = MAX_PLOTS_PER_OWNER - 1 - this.#plots.length
+    if (count > freeSlots)
       return {
         ok: false,
         code: 'too-many-plots',
-        message: `An agent can register ${MAX_PLOTS_PER_OWNER} plots of up to ${inMiB(most)} MiB each, and you can add ${places} more. Choose a smaller size, or remove a plot first.`
+        message: `An agent can register ${MAX_PLOTS_PER_OWNER} plots of up to ${inMiB(maxBytes)} MiB each, and you can add ${freeSlots} more. Choose a smaller size, or remove a plot first.`
       }
     const free = await this.thread.free()
     if (free < count * size)
@@ -298,7 +298,7 @@ export class Miner {
     const leaves = leavesFor(size)
     for (let i = 0; i < count; i++) {
       await this.thread.make(this.#seedFor(leaves), leaves)
-      this.#kept = await this.thread.plots()
+      this.#plots = await this.thread.plots()
     }
     return null
   }
@@ -309,7 +309,7 @@ export class Miner {
    * accepts each of an agent's seeds only once.
    */
   #seedFor(leaves: number): Uint8Array {
-    const files = new Set(this.#kept.map(({ seed }) => seed))
+    const files = new Set(this.#plots.map(({ seed }) => seed))
     const own = (this.#state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, this.host.core.publicKey))
     const missing = own.find(plot => plot.leaves === leaves && !files.has(toHex(plot.seed)))
     if (missing !== undefined) return missing.seed
@@ -323,28 +323,28 @@ export class Miner {
   #view(): SpaceView {
     const state = this.#state
     const known = state === null ? new Map<string, Plot>() : this.#registered(state)
-    const worth = worthOf(this.host.core)
-    const { maturity } = worth.counts ? decodeChecked(SpaceParameters, state!.config.parameters) : { maturity: null }
-    const plots = this.#kept.map(({ root, ...plot }): PlotView => {
+    const standing = spaceStandingOf(this.host.core)
+    const { maturity } = standing.counts ? decodeTrusted(SpaceParameters, state!.config.parameters) : { maturity: null }
+    const plots = this.#plots.map(({ root, ...plot }): PlotView => {
       const registeredAt = known.get(root ?? '')?.registeredAt ?? null
-      const figures = { ...plot, wins: this.#wins.get(root ?? '') ?? 0 }
+      const stats = { ...plot, wins: this.#wins.get(root ?? '') ?? 0 }
       return {
-        ...figures,
-        record: recordSaid(figures, this.#kept.length > 1),
+        ...stats,
+        record: describePlotStats(stats, this.#plots.length > 1),
         registeredAt,
         countsFrom: registeredAt === null || maturity === null ? null : registeredAt + maturity
       }
     })
     return {
-      place: this.#place,
+      place: this.#location,
       plots,
       missing: this.#missing(state),
-      sizes: sizesUpTo(this.#most),
+      sizes: sizesUpTo(this.#maxBytes),
       scan: this.#scan,
-      cardTimes: this.#cardTimes,
+      cardTimes: this.#gpuSpeedup,
       threads: this.#threads,
       cores: this.cores,
-      ...worth,
+      ...standing,
       ...this.#counts,
       best: [...this.#best].map(([at, oneIn]) => ({ height: at, oneIn }))
     }
@@ -352,16 +352,16 @@ export class Miner {
 }
 
 /** Returns the view for an agent that has no plot files. */
-export const withoutPlots = (core: NodeCore): SpaceView => ({
+export const emptySpaceView = (core: NodeCore): SpaceView => ({
   place: 'disk',
   plots: [],
   missing: [],
-  sizes: sizesUpTo(PLOT_BYTES.most),
+  sizes: sizesUpTo(PLOT_BYTES.max),
   scan: 'whole',
   cardTimes: null,
   threads: 1,
   cores: 1,
-  ...worthOf(core),
-  ...NOTHING,
+  ...spaceStandingOf(core),
+  ...ZERO_COUNTS,
   best: []
 })

@@ -10,7 +10,7 @@ import { toHex } from '../../core/bytes'
  */
 export const ALIGNED_BYTES = 32 * 1024
 
-export interface PlotDisk {
+export interface PlotFileHandle {
   size(): Promise<number>
   /** Returns fewer than `length` bytes if the range extends past the end of the file. */
   read(at: number, length: number): Promise<Uint8Array>
@@ -30,7 +30,7 @@ export interface PlotFolder {
    * Opens a file, creating it if necessary.
    * @throws PlotError `plot-busy` while another tab has it open
    */
-  open(name: string): Promise<PlotDisk>
+  open(name: string): Promise<PlotFileHandle>
   remove(name: string): Promise<void>
   /** Returns the free space in bytes, or Infinity if it cannot be determined in advance. */
   free(): Promise<number>
@@ -46,4 +46,4 @@ export class PlotError extends Error {
 }
 
 /** Returns the name of the folder that holds an agent's plots. */
-export const folderName = (owner: Uint8Array): string => `plots-${toHex(owner).slice(0, 16)}`
+export const plotFolderName = (owner: Uint8Array): string => `plots-${toHex(owner).slice(0, 16)}`

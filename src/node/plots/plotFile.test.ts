@@ -2,8 +2,8 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { equalBytes, toHex, u32le } from '../../core/bytes'
 import { sha256, taggedHash } from '../../core/crypto/hash'
 import { MAX_SHARES } from '../../core/limits'
-import { bestProof, bestScore, createPlot, plotRoot, sharesIn } from '../../core/families/spacetime/plot'
-import { readingOf } from '../../core/families/spacetime/sampling'
+import { bestProof, bestScore, createPlot, plotRoot, findShares } from '../../core/families/spacetime/plot'
+import { selectLeafRange } from '../../core/families/spacetime/sampling'
 import { MemoryFolder } from './memoryFolder'
 import { PlotFile } from './plotFile'
 import { PAGE_FUNCTION } from '../../core/space'
@@ -15,9 +15,9 @@ const seed = taggedHash('test-plot', u32le(0))
 const plan = { owner, seed, leaves: 1 << 15 }
 const challenge = number => taggedHash('test-challenge', u32le(number))
 const never = async () => false
-const after = pieces => async () => pieces-- <= 0
+const stopAfter = pieces => async () => pieces-- <= 0
 
-const isMade = ({ bytes, length }) => equalBytes(bytes.subarray(0, length), made.files.get('p').bytes.subarray(0, made.files.get('p').length))
+const matchesReference = ({ bytes, length }) => equalBytes(bytes.subarray(0, length), made.files.get('p').bytes.subarray(0, made.files.get('p').length))
 
 /** The reference plot, which is generated once. Tests that modify it work on a copy. */
 let made
@@ -25,7 +25,7 @@ beforeAll(async () => {
   made = new MemoryFolder()
   await (await PlotFile.begin(await made.open('p'), plan)).make(never)
 })
-async function copied() {
+async function copyReference() {
   const folder = new MemoryFolder()
   const { bytes, length } = made.files.get('p')
   await (await folder.open('p')).write(0, bytes.slice(0, length))
@@ -42,7 +42,7 @@ describe('PlotFile', () => {
       expect(await plot.answer(challenge(i), never, 256 * 200)).toEqual({
         root: tree.root,
         ...bestProof(tree, challenge(i), undefined, columnOf(challenge(i), tree.root)),
-        pages: sharesIn(tree, challenge(i), 256 * 200),
+        pages: findShares(tree, challenge(i), 256 * 200),
         scanned: plan.leaves / 8
       })
   })
@@ -52,7 +52,7 @@ describe('PlotFile', () => {
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
     // At this difficulty all 4,096 pages qualify as shares.
     const { pages } = await plot.answer(challenge(1), never, 256)
-    expect(pages).toEqual(sharesIn(tree, challenge(1), 256).slice(0, MAX_SHARES))
+    expect(pages).toEqual(findShares(tree, challenge(1), 256).slice(0, MAX_SHARES))
     expect(pages).toHaveLength(MAX_SHARES)
   })
 
@@ -75,14 +75,14 @@ describe('PlotFile', () => {
   it('resumes where it stopped without regenerating completed parts', async () => {
     const folder = new MemoryFolder()
     const begun = await PlotFile.begin(await folder.open('p'), plan)
-    expect(await begun.make(after(2))).toBe(false)
+    expect(await begun.make(stopAfter(2))).toBe(false)
     expect(begun.made).toBe(2)
-    const again = await PlotFile.begin(await folder.open('p'), plan)
-    expect([again.made, again.root]).toEqual([2, null])
+    const reopened = await PlotFile.begin(await folder.open('p'), plan)
+    expect([reopened.made, reopened.root]).toEqual([2, null])
     let parts = 0
-    expect(await again.make(async () => (parts++, false))).toBe(true)
+    expect(await reopened.make(async () => (parts++, false))).toBe(true)
     expect(parts).toBe(2)
-    expect(isMade(folder.files.get('p'))).toBe(true)
+    expect(matchesReference(folder.files.get('p'))).toBe(true)
   })
 
   it('keeps completed parts when the disk is full, and resumes once space is available', { tags: 'slow' }, async () => {
@@ -90,50 +90,50 @@ describe('PlotFile', () => {
     const plot = await PlotFile.begin(await folder.open('p'), plan)
     await expect(plot.make(never)).rejects.toMatchObject({ code: 'storage-full' })
     folder.limit = Infinity
-    const again = await PlotFile.open(await folder.open('p'))
-    await again.make(never)
-    expect(again.root).toEqual(plotRoot(owner, seed, plan.leaves, PAGE_FUNCTION))
+    const reopened = await PlotFile.open(await folder.open('p'))
+    await reopened.make(never)
+    expect(reopened.root).toEqual(plotRoot(owner, seed, plan.leaves, PAGE_FUNCTION))
   })
 })
 
 describe('a damaged plot file', () => {
-  const right = async number => (await PlotFile.open(await made.open('p'))).answer(challenge(number), never)
+  const expectedAnswer = async number => (await PlotFile.open(await made.open('p'))).answer(challenge(number), never)
 
   it('is detected and repaired by a full check', async () => {
-    const { folder, file } = await copied()
+    const { folder, file } = await copyReference()
     for (const at of [40_000, 300_000, 300_001, 900_000]) file.bytes[at] ^= 1
     const plot = await PlotFile.open(await folder.open('p'))
     const damaged = await plot.check(never)
     expect(damaged).toBeGreaterThan(0)
     expect(await plot.check(never)).toBe(0)
-    expect(isMade(file)).toBe(true)
+    expect(matchesReference(file)).toBe(true)
   })
 
   it('still gives correct answers', { tags: 'slow' }, async () => {
-    const { folder, file } = await copied()
+    const { folder, file } = await copyReference()
     const plot = await PlotFile.open(await folder.open('p'))
     file.bytes.fill(0, 400)
-    for (let i = 0; i < 4; i++) expect(await plot.answer(challenge(i), never)).toEqual(await right(i))
-    expect(plot.mended).toBeGreaterThan(0)
+    for (let i = 0; i < 4; i++) expect(await plot.answer(challenge(i), never)).toEqual(await expectedAnswer(i))
+    expect(plot.repairedParts).toBeGreaterThan(0)
   })
 
   it('regenerates the missing data after truncation', { tags: 'slow' }, async () => {
-    const { folder, file } = await copied()
+    const { folder, file } = await copyReference()
     file.length = 700_000
     const plot = await PlotFile.open(await folder.open('p'))
-    for (let i = 0; i < 12; i++) expect(await plot.answer(challenge(i), never)).toEqual(await right(i))
+    for (let i = 0; i < 12; i++) expect(await plot.answer(challenge(i), never)).toEqual(await expectedAnswer(i))
     expect(file.length).toBe(plot.bytes)
   })
 
   it('is rejected with no-plot for a bad header or a different plot, and with newer-plot for a later version', async () => {
-    const opened = async (at, value) => {
-      const { folder, file } = await copied()
+    const openWithByte = async (at, value) => {
+      const { folder, file } = await copyReference()
       file.bytes[at] = value
       return PlotFile.open(await folder.open('p'))
     }
-    await expect(opened(0, 0)).rejects.toMatchObject({ code: 'no-plot' })
-    await expect(opened(20, 0)).rejects.toMatchObject({ code: 'no-plot' })
-    await expect(opened(5, 2)).rejects.toMatchObject({ code: 'newer-plot' })
+    await expect(openWithByte(0, 0)).rejects.toMatchObject({ code: 'no-plot' })
+    await expect(openWithByte(20, 0)).rejects.toMatchObject({ code: 'no-plot' })
+    await expect(openWithByte(5, 2)).rejects.toMatchObject({ code: 'newer-plot' })
     await expect(PlotFile.begin(await made.open('p'), { ...plan, seed: owner })).rejects.toMatchObject({ code: 'no-plot' })
     await expect(PlotFile.open(await new MemoryFolder().open('p'))).rejects.toMatchObject({ code: 'no-plot' })
   })
@@ -144,27 +144,27 @@ describe('partial reads of a plot file', () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
     const asked = plan.leaves / 8
-    let isRound = false
+    let hasWrapped = false
     for (let i = 0; i < 12; i++) {
       const sampling = { kind: 'sample', leaves: 1000 } as const
-      const reading = readingOf(sampling, tree.root, asked, challenge(i))
-      isRound ||= reading.start + reading.count > asked
+      const reading = selectLeafRange(sampling, tree.root, asked, challenge(i))
+      hasWrapped ||= reading.start + reading.count > asked
       const { leaf, score } = await plot.answer(challenge(i), never, 0, sampling)
       expect({ leaf, score }).toMatchObject(bestScore(tree, challenge(i), reading, columnOf(challenge(i), tree.root)))
     }
-    expect(isRound).toBe(true)
+    expect(hasWrapped).toBe(true)
   })
 
   it('skip the whole plot when the filter fails, and cover fewer leaves for an easy target', async () => {
     const plot = await PlotFile.open(await made.open('p'))
     let pieces = 0
     const counted = async () => (pieces++, false)
-    const said = []
-    for (let i = 0; i < 40; i++) said.push(await plot.answer(challenge(i), counted, 0, { kind: 'filter', zeroBits: 2 }))
-    expect(said.filter(answer => answer !== null)).toHaveLength(pieces)
+    const answers = []
+    for (let i = 0; i < 40; i++) answers.push(await plot.answer(challenge(i), counted, 0, { kind: 'filter', zeroBits: 2 }))
+    expect(answers.filter(answer => answer !== null)).toHaveLength(pieces)
     expect(pieces).toBeGreaterThan(2)
     expect(pieces).toBeLessThan(25)
-    const easy = readingOf({ kind: 'adaptive', difficulty: 100n, proofs: 3 }, plot.root, plan.leaves / 8, challenge(0))
+    const easy = selectLeafRange({ kind: 'adaptive', difficulty: 100n, proofs: 3 }, plot.root, plan.leaves / 8, challenge(0))
     expect(easy.count).toBe(300)
   })
 })

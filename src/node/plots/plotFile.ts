@@ -10,18 +10,18 @@ import { HASH_BYTES, sha256 } from '../../core/crypto/hash'
 import { MAX_SHARES } from '../../core/limits'
 import { plotPages } from '../../core/pages/pages'
 import { PAGE_BYTES } from '../../core/pages/romix'
-import { runsOf } from '../../core/families/spacetime/reading'
-import type { Reading } from '../../core/families/spacetime/reading'
-import { readingOf } from '../../core/families/spacetime/sampling'
+import { contiguousRuns } from '../../core/families/spacetime/reading'
+import type { LeafRange } from '../../core/families/spacetime/reading'
+import { selectLeafRange } from '../../core/families/spacetime/sampling'
 import type { Sampling } from '../../core/families/spacetime/sampling'
-import { lookFast } from '../../core/pages/fastScan'
-import type { Looked } from '../../core/pages/scan'
-import { merklePath, merkleTree, nodesAbove, rootOf } from '../../core/merkle'
+import { scanLeavesFast } from '../../core/pages/fastScan'
+import type { ScanResult } from '../../core/pages/scan'
+import { merklePath, merkleTree, treeFromRoots, rootOf } from '../../core/merkle'
 import type { MerkleTree } from '../../core/merkle'
 import { ALIGNED_BYTES, PlotError } from './plotDisk'
-import type { PlotDisk } from './plotDisk'
+import type { PlotFileHandle } from './plotDisk'
 import { PAGE_FUNCTION, PAGE_LEAVES } from '../../core/space'
-import { columnOf, isShare, scoreOf, valueWith } from '../../core/pages/question'
+import { columnOf, isShare, scoreOf, leafWithTreeValue } from '../../core/pages/question'
 
 /** The ASCII text `QPLT`, which identifies the file in an editor. */
 const MAGIC = 0x51_50_4c_54
@@ -30,7 +30,7 @@ const VERSION = 1
 /** The header size, which leaves space for fields in later versions. */
 const HEADER_BYTES = 256
 /** The length of the header prefix covered by the hash that follows it. */
-const SIGNED_BYTES = 72
+const CHECKSUMMED_BYTES = 72
 /**
  * The number of pages in a part, the unit of generation, checking and repair. A part is 256 KiB and
  * takes about 0.1 s to generate.
@@ -58,20 +58,20 @@ export interface PlotAnswer {
   /** The pages that qualify as shares, which prove how much space the plot holds. */
   pages: number[]
   /** The number of leaves scanned. */
-  looked: number
+  scanned: number
 }
 
 /** Generates consecutive pages, in this thread or elsewhere. */
-export type PageMaker = (owner: Uint8Array, seed: Uint8Array, first: number, count: number) => Uint8Array | Promise<Uint8Array>
-const here: PageMaker = plotPages
+export type PageGenerator = (owner: Uint8Array, seed: Uint8Array, first: number, count: number) => Uint8Array | Promise<Uint8Array>
+const localGenerator: PageGenerator = plotPages
 
 /** Scans leaves for the best score, in this thread or elsewhere. */
-export type Looker = (...wanted: Parameters<typeof lookFast>) => Looked | Promise<Looked>
+export type LeafScanner = (...wanted: Parameters<typeof scanLeavesFast>) => ScanResult | Promise<ScanResult>
 
 /** Called between units of work. Resolving to true cancels the work. */
-export type Halt = () => Promise<boolean>
+export type ShouldStop = () => Promise<boolean>
 
-function headerOf({ owner, seed, leaves }: PlotPlan): Uint8Array {
+function encodeHeader({ owner, seed, leaves }: PlotPlan): Uint8Array {
   const bytes = new Uint8Array(HEADER_BYTES)
   const view = new DataView(bytes.buffer)
   view.setUint32(0, MAGIC)
@@ -80,19 +80,19 @@ function headerOf({ owner, seed, leaves }: PlotPlan): Uint8Array {
   view.setUint8(7, 31 - Math.clz32(leaves))
   bytes.set(owner, 8)
   bytes.set(seed, 8 + HASH_BYTES)
-  bytes.set(sha256(bytes.subarray(0, SIGNED_BYTES)), SIGNED_BYTES)
+  bytes.set(sha256(bytes.subarray(0, CHECKSUMMED_BYTES)), CHECKSUMMED_BYTES)
   return bytes
 }
 
 /** @throws PlotError `no-plot`, `newer-plot` */
-function planIn(bytes: Uint8Array): PlotPlan {
+function parseHeader(bytes: Uint8Array): PlotPlan {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   if (bytes.length < HEADER_BYTES || view.getUint32(0) !== MAGIC) throw new PlotError('no-plot', 'This file is not a plot.')
   if (view.getUint16(4) > VERSION || view.getUint8(6) > PAGE_FUNCTION)
     throw new PlotError('newer-plot', 'This plot was made by a newer version of Quorumble. Reload the page, or update the server.')
-  if (!equalBytes(sha256(bytes.subarray(0, SIGNED_BYTES)), bytes.subarray(SIGNED_BYTES, SIGNED_BYTES + HASH_BYTES)))
+  if (!equalBytes(sha256(bytes.subarray(0, CHECKSUMMED_BYTES)), bytes.subarray(CHECKSUMMED_BYTES, CHECKSUMMED_BYTES + HASH_BYTES)))
     throw new PlotError('no-plot', 'The header of this file is damaged, so the plot cannot be identified.')
-  return { owner: bytes.slice(8, 8 + HASH_BYTES), seed: bytes.slice(8 + HASH_BYTES, SIGNED_BYTES), leaves: 2 ** view.getUint8(7) }
+  return { owner: bytes.slice(8, 8 + HASH_BYTES), seed: bytes.slice(8 + HASH_BYTES, CHECKSUMMED_BYTES), leaves: 2 ** view.getUint8(7) }
 }
 
 export class PlotFile {
@@ -100,11 +100,11 @@ export class PlotFile {
   readonly #partPages: number
   readonly #columnsAt: number
   /** The number of damaged parts that have been regenerated. */
-  mended = 0
+  repairedParts = 0
   #top: MerkleTree | null = null
 
   private constructor(
-    readonly disk: PlotDisk,
+    readonly handle: PlotFileHandle,
     readonly plan: PlotPlan,
     /** The concatenated roots of the parts. A missing part's root is all zeros. */
     readonly roots: Uint8Array
@@ -118,26 +118,26 @@ export class PlotFile {
    * Creates a plot file, or resumes the existing one.
    * @throws PlotError if the file holds a different plot
    */
-  static async begin(disk: PlotDisk, plan: PlotPlan): Promise<PlotFile> {
-    const header = headerOf(plan)
-    if ((await disk.size()) > 0) {
-      const file = await PlotFile.open(disk)
-      if (!equalBytes(headerOf(file.plan), header)) throw new PlotError('no-plot', 'A different plot already exists under this file name.')
+  static async begin(handle: PlotFileHandle, plan: PlotPlan): Promise<PlotFile> {
+    const header = encodeHeader(plan)
+    if ((await handle.size()) > 0) {
+      const file = await PlotFile.open(handle)
+      if (!equalBytes(encodeHeader(file.plan), header)) throw new PlotError('no-plot', 'A different plot already exists under this file name.')
       return file
     }
-    await disk.write(0, header)
+    await handle.write(0, header)
     const roots = new Uint8Array(partsOf(plan) * HASH_BYTES)
-    await disk.write(HEADER_BYTES, roots)
-    await disk.flush()
-    return new PlotFile(disk, plan, roots)
+    await handle.write(HEADER_BYTES, roots)
+    await handle.flush()
+    return new PlotFile(handle, plan, roots)
   }
 
   /** @throws PlotError if the file is not a readable plot */
-  static async open(disk: PlotDisk): Promise<PlotFile> {
-    const plan = planIn(await disk.read(0, HEADER_BYTES))
+  static async open(handle: PlotFileHandle): Promise<PlotFile> {
+    const plan = parseHeader(await handle.read(0, HEADER_BYTES))
     const roots = new Uint8Array(partsOf(plan) * HASH_BYTES)
-    roots.set(await disk.read(HEADER_BYTES, roots.length))
-    return new PlotFile(disk, plan, roots)
+    roots.set(await handle.read(HEADER_BYTES, roots.length))
+    return new PlotFile(handle, plan, roots)
   }
 
   get bytes(): number {
@@ -165,7 +165,7 @@ export class PlotFile {
 
   /** Returns the Merkle tree over the parts' roots, or null while a part is missing. */
   #treeAbove(): MerkleTree | null {
-    if (this.#top === null && this.made === this.parts) this.#top = nodesAbove(this.roots)
+    if (this.#top === null && this.made === this.parts) this.#top = treeFromRoots(this.roots)
     return this.#top
   }
 
@@ -181,37 +181,37 @@ export class PlotFile {
    * @param generators run in parallel, each on its own part
    * @returns whether the plot is complete
    */
-  async make(halt: Halt, makers: readonly PageMaker[] = [here]): Promise<boolean> {
+  async make(shouldStop: ShouldStop, generators: readonly PageGenerator[] = [localGenerator]): Promise<boolean> {
     let next = 0
-    let halted = false
-    const follow = async (maker: PageMaker): Promise<void> => {
-      while (next < this.parts && !halted) {
+    let stopped = false
+    const work = async (generate: PageGenerator): Promise<void> => {
+      while (next < this.parts && !stopped) {
         const part = next++
         if (this.#isMade(part)) continue
-        halted ||= await halt()
-        if (!halted) await this.#makePart(part, maker)
+        stopped ||= await shouldStop()
+        if (!stopped) await this.#makePart(part, generate)
       }
     }
-    const ends = await Promise.allSettled(makers.map(follow))
-    for (const end of ends) if (end.status === 'rejected') throw end.reason
-    await this.disk.flush()
-    return !halted
+    const results = await Promise.allSettled(generators.map(work))
+    for (const result of results) if (result.status === 'rejected') throw result.reason
+    await this.handle.flush()
+    return !stopped
   }
 
-  async #makePart(part: number, maker: PageMaker = here): Promise<void> {
+  async #makePart(part: number, generate: PageGenerator = localGenerator): Promise<void> {
     const { owner, seed } = this.plan
-    const pages = await maker(owner, seed, part * this.#partPages, this.#partPages)
+    const pages = await generate(owner, seed, part * this.#partPages, this.#partPages)
     const column = new Uint8Array(this.#partPages * HASH_BYTES)
     for (let number = 0; number < PAGE_LEAVES; number++) {
       for (let page = 0; page < this.#partPages; page++) {
         const at = page * PAGE_BYTES + number * HASH_BYTES
         column.set(pages.subarray(at, at + HASH_BYTES), page * HASH_BYTES)
       }
-      await this.disk.write(this.#leafAt(number, part * this.#partPages), column)
+      await this.handle.write(this.#leafAt(number, part * this.#partPages), column)
     }
-    await this.disk.flush()
+    await this.handle.flush()
     this.roots.set(rootOf(this.#treeOf(pages)), part * HASH_BYTES)
-    await this.disk.write(HEADER_BYTES + part * HASH_BYTES, this.#rootAt(part))
+    await this.handle.write(HEADER_BYTES + part * HASH_BYTES, this.#rootAt(part))
   }
 
   #treeOf(pages: Uint8Array): MerkleTree {
@@ -229,7 +229,7 @@ export class PlotFile {
   async #readPart(part: number): Promise<MerkleTree | null> {
     const pages = new Uint8Array(this.#partPages * PAGE_BYTES)
     for (let number = 0; number < PAGE_LEAVES; number++) {
-      const column = await this.disk.read(this.#leafAt(number, part * this.#partPages), this.#partPages * HASH_BYTES)
+      const column = await this.handle.read(this.#leafAt(number, part * this.#partPages), this.#partPages * HASH_BYTES)
       if (column.length < this.#partPages * HASH_BYTES) return null
       for (let page = 0; page < this.#partPages; page++)
         pages.set(column.subarray(page * HASH_BYTES, (page + 1) * HASH_BYTES), page * PAGE_BYTES + number * HASH_BYTES)
@@ -242,21 +242,21 @@ export class PlotFile {
    * Reads every part and regenerates the damaged ones.
    * @returns the number of damaged parts, or null if cancelled
    */
-  async check(halt: Halt): Promise<number | null> {
-    const before = this.mended
+  async check(shouldStop: ShouldStop): Promise<number | null> {
+    const before = this.repairedParts
     for (let part = 0; part < this.parts; part++) {
-      if (await halt()) return null
-      if (this.#isMade(part)) await this.#soundPart(part)
+      if (await shouldStop()) return null
+      if (this.#isMade(part)) await this.#readOrRepairPart(part)
     }
-    return this.mended - before
+    return this.repairedParts - before
   }
 
   /** Returns a part's Merkle tree, regenerating the part first if it is damaged. */
-  async #soundPart(part: number): Promise<MerkleTree> {
+  async #readOrRepairPart(part: number): Promise<MerkleTree> {
     const found = await this.#readPart(part)
     if (found !== null) return found
     await this.#makePart(part)
-    this.mended++
+    this.repairedParts++
     return (await this.#readPart(part)) ?? this.#fail()
   }
 
@@ -274,26 +274,26 @@ export class PlotFile {
    */
   async answer(
     challenge: Uint8Array,
-    halt: Halt,
+    shouldStop: ShouldStop,
     difficulty = 0,
     sampling: Sampling = { kind: 'full' },
-    lookers: readonly Looker[] = [lookFast],
+    scanners: readonly LeafScanner[] = [scanLeavesFast],
     isLate: () => boolean = () => false
   ): Promise<PlotAnswer | null> {
     const top = this.#treeAbove()
     if (top === null) return null
     const root = rootOf(top)
     const column = columnOf(challenge, root)
-    const runs = runsOf(readingOf(sampling, root, this.#pages, challenge), this.#pages)
+    const runs = contiguousRuns(selectLeafRange(sampling, root, this.#pages, challenge), this.#pages)
     for (;;) {
-      const best = await this.#bestPage(challenge, column, runs, halt, difficulty, lookers, isLate)
+      const best = await this.#bestPage(challenge, column, runs, shouldStop, difficulty, scanners, isLate)
       if (best === null) return null
       const part = Math.floor(best.page / this.#partPages)
-      const damaged = this.mended
-      const tree = await this.#soundPart(part)
-      if (this.mended > damaged) {
+      const damaged = this.repairedParts
+      const tree = await this.#readOrRepairPart(part)
+      if (this.repairedParts > damaged) {
         // The damage may have hidden better leaves, so repair the whole plot and scan again.
-        if ((await this.check(async () => isLate() || halt())) === null) return null
+        if ((await this.check(async () => isLate() || shouldStop())) === null) return null
         continue
       }
       const siblings = [...merklePath(tree, best.page % this.#partPages), ...merklePath(top, part)]
@@ -302,8 +302,8 @@ export class PlotFile {
         leaf: best.page * PAGE_LEAVES + column,
         score: best.score,
         siblings,
-        pages: this.#shown(challenge, column, best.shares, difficulty),
-        looked: best.looked
+        pages: this.#verifiedShares(challenge, column, best.shares, difficulty),
+        scanned: best.scanned
       }
     }
   }
@@ -312,13 +312,13 @@ export class PlotFile {
    * Recomputes the candidate shares and returns the valid ones, so that one damaged leaf cannot
    * invalidate the rest. It stops at MAX_SHARES, because each check computes a page.
    */
-  #shown(challenge: Uint8Array, column: number, shares: readonly number[], difficulty: number): number[] {
-    const shown: number[] = []
+  #verifiedShares(challenge: Uint8Array, column: number, shares: readonly number[], difficulty: number): number[] {
+    const verified: number[] = []
     for (const page of shares) {
-      const { leaf } = valueWith({ ...this.plan, leafFunction: PAGE_FUNCTION }, page * PAGE_LEAVES + column)
-      if (isShare(scoreOf(challenge, leaf), difficulty) && shown.push(page) >= MAX_SHARES) break
+      const { leaf } = leafWithTreeValue({ ...this.plan, leafFunction: PAGE_FUNCTION }, page * PAGE_LEAVES + column)
+      if (isShare(scoreOf(challenge, leaf), difficulty) && verified.push(page) >= MAX_SHARES) break
     }
-    return shown
+    return verified
   }
 
   /**
@@ -326,44 +326,44 @@ export class PlotFile {
    * regenerated.
    */
   async #readRun(column: number, first: number, count: number): Promise<Uint8Array> {
-    const read = (): Promise<Uint8Array> => this.disk.read(this.#leafAt(column, first), count * HASH_BYTES)
+    const read = (): Promise<Uint8Array> => this.handle.read(this.#leafAt(column, first), count * HASH_BYTES)
     const leaves = await read()
     if (leaves.length === count * HASH_BYTES) return leaves
-    for (let part = Math.floor(first / this.#partPages); part * this.#partPages < first + count; part++) await this.#soundPart(part)
+    for (let part = Math.floor(first / this.#partPages); part * this.#partPages < first + count; part++) await this.#readOrRepairPart(part)
     return read()
   }
 
   async #bestPage(
     challenge: Uint8Array,
     column: number,
-    runs: readonly Reading[],
-    halt: Halt,
+    runs: readonly LeafRange[],
+    shouldStop: ShouldStop,
     difficulty: number,
-    lookers: readonly Looker[],
+    scanners: readonly LeafScanner[],
     isLate: () => boolean
-  ): Promise<{ page: number; score: Uint8Array; shares: number[]; looked: number } | null> {
-    const pieces = runs.flatMap(run => inPieces(run, lookers.length))
-    const found: { best: { page: number; score: Uint8Array } | null; shares: number[]; looked: number; halted: boolean } = {
+  ): Promise<{ page: number; score: Uint8Array; shares: number[]; scanned: number } | null> {
+    const pieces = runs.flatMap(run => splitRun(run, scanners.length))
+    const found: { best: { page: number; score: Uint8Array } | null; shares: number[]; scanned: number; stopped: boolean } = {
       best: null,
       shares: [],
-      looked: 0,
-      halted: false
+      scanned: 0,
+      stopped: false
     }
-    const follow = async (look: Looker): Promise<void> => {
+    const work = async (scan: LeafScanner): Promise<void> => {
       for (let piece = pieces.shift(); piece !== undefined && !isLate(); piece = pieces.shift()) {
         const { start, count } = piece
-        found.halted ||= await halt()
-        if (found.halted) return
-        const { best, shares } = await look(challenge, await this.#readRun(column, start, count), found.best?.score ?? null, difficulty)
-        found.looked += count
+        found.stopped ||= await shouldStop()
+        if (found.stopped) return
+        const { best, shares } = await scan(challenge, await this.#readRun(column, start, count), found.best?.score ?? null, difficulty)
+        found.scanned += count
         for (const index of shares) found.shares.push(start + index)
         // Another scanner may have found a better leaf in the meantime.
         if (best !== null && (found.best === null || compareBytes(best.score, found.best.score) < 0))
           found.best = { page: start + best.index, score: best.score }
       }
     }
-    await Promise.all(lookers.map(follow))
-    return found.halted || found.best === null ? null : { ...found.best, shares: found.shares.sort((a, b) => a - b), looked: found.looked }
+    await Promise.all(scanners.map(work))
+    return found.stopped || found.best === null ? null : { ...found.best, shares: found.shares.sort((a, b) => a - b), scanned: found.scanned }
   }
 }
 
@@ -371,7 +371,7 @@ export class PlotFile {
  * Splits a run into chunks of at most READ_LEAVES leaves, small enough to give every thread a
  * chunk.
  */
-function inPieces({ start, count }: Reading, threads: number): Reading[] {
+function splitRun({ start, count }: LeafRange, threads: number): LeafRange[] {
   const size = Math.min(READ_LEAVES, Math.ceil(count / threads))
   return Array.from({ length: Math.ceil(count / size) }, (_, i) => ({ start: start + i * size, count: Math.min(size, count - i * size) }))
 }

@@ -3,18 +3,18 @@
  * When time runs short, the last plots in that order are skipped.
  */
 import { HASH_BYTES } from '../../core/crypto/hash'
-import type { PlotFigures } from '../../bridge/space'
+import type { PlotStats } from '../../bridge/space'
 
 /**
  * The weight of the newest read in the moving average of a plot's speed, so that one busy moment
  * does not mark a disk as slow.
  */
-const NEWEST_PART = 1 / 4
+const SPEED_SMOOTHING = 1 / 4
 /**
  * A plot's priority doubles after this many consecutive misses, so that a skipped plot is
  * eventually tried again.
  */
-const FORGIVEN_AFTER = 16
+const MISSES_TO_DOUBLE_PRIORITY = 16
 
 export class PlotRecord {
   reads = 0
@@ -22,8 +22,8 @@ export class PlotRecord {
   proofs = 0
   /** Leaves scanned per ms, or null before the first answer. */
   #speed: number | null = null
-  #missedInRow = 0
-  #isRefused = false
+  #consecutiveMisses = 0
+  #hasReadError = false
 
   /**
    * Records a successful read.
@@ -31,46 +31,46 @@ export class PlotRecord {
    */
   read(leaves: number, ms: number): void {
     const speed = leaves / Math.max(ms, 1e-3)
-    this.#speed = this.#speed === null ? speed : (1 - NEWEST_PART) * this.#speed + NEWEST_PART * speed
+    this.#speed = this.#speed === null ? speed : (1 - SPEED_SMOOTHING) * this.#speed + SPEED_SMOOTHING * speed
     this.reads++
-    this.#missedInRow = 0
-    this.#isRefused = false
+    this.#consecutiveMisses = 0
+    this.#hasReadError = false
   }
 
   miss(): void {
     this.missed++
-    this.#missedInRow++
+    this.#consecutiveMisses++
   }
 
   /**
    * Records a failed read. A failing disk may be slow to fail, so the plot is read last until a
    * read succeeds.
    */
-  refuse(): void {
+  noteReadError(): void {
     this.miss()
-    this.#isRefused = true
+    this.#hasReadError = true
   }
 
   /**
    * Every leaf is equally likely to win, so the plot that yields the most leaves per second has the
    * highest priority. A plot that has not been measured yet comes first.
    */
-  get promise(): number {
-    if (this.#isRefused) return 0
-    return this.#speed === null ? Infinity : this.#speed * (1 + this.#missedInRow / FORGIVEN_AFTER)
+  get priority(): number {
+    if (this.#hasReadError) return 0
+    return this.#speed === null ? Infinity : this.#speed * (1 + this.#consecutiveMisses / MISSES_TO_DOUBLE_PRIORITY)
   }
 
-  get figures(): Omit<PlotFigures, 'rank' | 'wins'> {
+  get stats(): Omit<PlotStats, 'rank' | 'wins'> {
     const { reads, missed, proofs } = this
     return { reads, missed, proofs, bytesPerSecond: this.#speed === null ? null : Math.round(1000 * HASH_BYTES * this.#speed) }
   }
 }
 
 /** Returns the plots in reading order. Plots of equal priority keep their order. */
-export const byPromise = <T extends { record: PlotRecord }>(plots: readonly T[]): T[] =>
+export const sortByPriority = <T extends { record: PlotRecord }>(plots: readonly T[]): T[] =>
   plots
-    .map(plot => ({ plot, promise: plot.record.promise }))
-    .sort((a, b) => (a.promise === b.promise ? 0 : b.promise - a.promise))
+    .map(plot => ({ plot, priority: plot.record.priority }))
+    .sort((a, b) => (a.priority === b.priority ? 0 : b.priority - a.priority))
     .map(({ plot }) => plot)
 
 const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
@@ -79,16 +79,16 @@ const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? '
  * Summarises a plot's statistics in one sentence for the user.
  * @param hasOtherPlots whether the agent has more than one plot
  */
-export function recordSaid({ rank, reads, missed, proofs, wins, bytesPerSecond }: PlotFigures, others: boolean): string | null {
+export function describePlotStats({ rank, reads, missed, proofs, wins, bytesPerSecond }: PlotStats, hasOtherPlots: boolean): string | null {
   if (reads + missed === 0) return null
   const speed = bytesPerSecond === null ? '' : ` at ${Math.max(1, Math.round(bytesPerSecond / 1e6))} MB/s`
   return (
     [
       `Read ${times(reads)} since start-up${speed}`,
-      ...(others ? [`gave your best answer ${times(proofs)}`] : []),
+      ...(hasOtherPlots ? [`gave your best answer ${times(proofs)}`] : []),
       `produced ${wins === 0 ? 'no blocks' : wins === 1 ? 'one block' : `${wins} blocks`}`,
       ...(missed === 0 ? [] : [`missed a challenge ${times(missed)}`]),
-      ...(others && rank !== null ? [rank === 1 ? 'first in reading order' : `number ${rank} in reading order`] : [])
+      ...(hasOtherPlots && rank !== null ? [rank === 1 ? 'first in reading order' : `number ${rank} in reading order`] : [])
     ].join(', ') + '.'
   )
 }

@@ -10,7 +10,7 @@ import type { WorldState } from '../../core/state/worldState'
  * The sample size: 16,384 leaves, a sixteenth of those that a challenge selects in a plot of the
  * usual maximum size.
  */
-const SAMPLE_LEAVES = PLOT_BYTES.most / 256 / 16
+const SAMPLE_LEAVES = PLOT_BYTES.max / 256 / 16
 /** The filter passes one challenge in sixteen. */
 const FILTER_BITS = 4
 /**
@@ -31,6 +31,6 @@ const SAMPLINGS: Readonly<Record<ScanName, (state: WorldState) => Sampling>> = {
   filter: () => ({ kind: 'filter', zeroBits: FILTER_BITS }),
   adaptive
 }
-export const SCANS = Object.keys(SAMPLINGS) as readonly ScanName[]
+export const SCAN_MODES = Object.keys(SAMPLINGS) as readonly ScanName[]
 
-export const samplingOf = (how: ScanName, state: WorldState): Sampling => SAMPLINGS[how](state)
+export const samplingOf = (mode: ScanName, state: WorldState): Sampling => SAMPLINGS[mode](state)

@@ -4,29 +4,29 @@
  */
 import type { SpaceView } from '../../bridge/space'
 import { equalBytes, toHex } from '../../core/bytes'
-import { decodeChecked } from '../../core/codec'
+import { decodeTrusted } from '../../core/codec'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { HASH_BYTES } from '../../core/crypto/hash'
-import { countedLeaves, SpaceParameters } from '../../core/families/spacetime/rules'
+import { maxCountedLeaves, SpaceParameters } from '../../core/families/spacetime/rules'
 import { nameFromBytes } from '../../core/names'
-import { isPool, partsOf } from '../../core/state/pool'
+import { isPool, rewardWeightsOf } from '../../core/state/pool'
 import { provedPages } from '../../core/state/provedSpace'
 import { activeAlliances } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeCore } from '../nodeCore'
 
-type Worth = Pick<SpaceView, 'counts' | 'countedBytes' | 'votes' | 'share' | 'expectedWaitMs' | 'pool'>
+type SpaceStanding = Pick<SpaceView, 'counts' | 'countedBytes' | 'votes' | 'share' | 'expectedWaitMs' | 'pool'>
 
-export function worthOf(core: NodeCore): Worth {
+export function spaceStandingOf(core: NodeCore): SpaceStanding {
   const { publicKey, genesis, rules } = core
   const { state } = core.head()
   const votes = genesis.membership === MEMBERSHIP_SPACE
   if (state === null) return { counts: false, countedBytes: null, votes, share: null, expectedWaitMs: null, pool: null }
   const counts = rules.familyOf(state).name === 'spacetime'
-  const share = counts || votes ? partOf(state, publicKey) : null
+  const share = counts || votes ? spaceFractionOf(state, publicKey) : null
   return {
     counts,
-    countedBytes: counts ? countedLeaves(decodeChecked(SpaceParameters, state.config.parameters), state) * HASH_BYTES : null,
+    countedBytes: counts ? maxCountedLeaves(decodeTrusted(SpaceParameters, state.config.parameters), state) * HASH_BYTES : null,
     votes,
     share,
     expectedWaitMs: counts && share !== null && share > 0 ? state.config.blockIntervalMs / share : null,
@@ -38,7 +38,7 @@ export function worthOf(core: NodeCore): Worth {
  * Returns the agent's fraction of the recently proved space, or of the registered space if none was
  * proved. Returns null if there is no space at all.
  */
-function partOf(state: WorldState, publicKey: Uint8Array): number | null {
+function spaceFractionOf(state: WorldState, publicKey: Uint8Array): number | null {
   const proved = provedPages(state)
   const amounts = proved === null ? state.plots().map(({ owner, leaves }) => [toHex(owner), leaves] as const) : [...proved]
   const sum = (of: typeof amounts): number => of.reduce((total, [, amount]) => total + amount, 0)
@@ -54,7 +54,7 @@ function poolOf(state: WorldState, publicKey: Uint8Array): SpaceView['pool'] {
   const record = state.agent(publicKey)
   const [offer] = (record === null ? [] : activeAlliances(state, record)).map(({ offer }) => offer).sort((a, b) => b.terms.rewardShare - a.terms.rewardShare)
   if (offer === undefined || offer.terms.rewardShare === 0 || !isPool(offer, state.knowsShares)) return null
-  const parts = partsOf(state, offer, publicKey)
+  const parts = rewardWeightsOf(state, offer, publicKey)
   const all = Number(parts.reduce((sum, { weight }) => sum + weight, 0n))
   const own = parts.find(({ member }) => equalBytes(member, publicKey))
   // No member of the pool has proved any space yet.

@@ -5,23 +5,23 @@
  * the old validator sets can finalise nothing more, and the authority signs a checkpoint that names
  * a new set. Timeouts decide when it tries, but only the abstentions decide whether it is safe.
  */
-import { hexOf, toHex } from '../../core/bytes'
+import { cachedHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { blocksQuorum, recoveryModeOf } from '../../core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
-import { GOODBYE, restOfRows } from '../../core/consensus/rest'
+import { GOODBYE, abstentionFromRows } from '../../core/consensus/rest'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import { REST_BEGINS, REST_CALL, REST_OVER, REST_RETURNS } from '../../core/schema'
-import type { Rest as RestMessage } from '../../core/schema'
+import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
+import type { AbstentionMessage as RestMessage } from '../../core/schema'
 import { isQuorum } from '../../core/state/worldState'
 import type { ValidatorSet } from '../../core/state/worldState'
 import { MAX_TASTE_SLOTS } from '../../core/taste/judge'
 import type { Anchors } from '../blocks/anchors'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import { AbstentionLedger } from './abstentionLedger'
 import { ForcedRestartTimer } from './forcedRestartTimer'
-import { publishRest } from './ownAbstention'
+import { publishAbstentionMessage } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
 
 /**
@@ -74,20 +74,20 @@ export class RecoveryCoordinator {
   #marker: number | null = null
 
   constructor(
-    readonly desk: Desk,
+    readonly context: NodeContext,
     readonly anchors: Anchors,
     readonly own: OwnAbstention,
     readonly options: RecoveryOptions,
     rows: readonly VoteRow[]
   ) {
-    this.#awakeSince = this.#tickedAt = desk.now
+    this.#awakeSince = this.#tickedAt = context.now
     this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
-    this.ledger = new AbstentionLedger(desk.genesis, this.#storedUpTo)
-    this.#forcedRestart = new ForcedRestartTimer(desk, options.anchorAfterMs ?? Infinity)
+    this.ledger = new AbstentionLedger(context.genesis, this.#storedUpTo)
+    this.#forcedRestart = new ForcedRestartTimer(context, options.anchorAfterMs ?? Infinity)
   }
 
   get mode(): RecoveryMode {
-    return recoveryModeOf(this.desk.genesis, this.desk.tree.final.state!.rulesVersion, this.options.recovery)
+    return recoveryModeOf(this.context.genesis, this.context.tree.final.state!.rulesVersion, this.options.recovery)
   }
 
   /**
@@ -95,29 +95,29 @@ export class RecoveryCoordinator {
    * stall.
    */
   get #slotMs(): number {
-    return this.desk.tree.final.state!.config.slotMs
+    return this.context.tree.final.state!.config.slotMs
   }
 
   receive({ what, signer, height: from, until, number }: RestMessage): void {
-    const { desk } = this
-    const validator = hexOf(signer)
+    const { context } = this
+    const validator = cachedHex(signer)
     this.#due.at = 0
-    if (what === REST_BEGINS && this.ledger.add(validator, { from, until }) && until === GOODBYE) desk.heard.set(validator, -Infinity)
-    if (what !== REST_RETURNS || until !== GOODBYE || from > desk.rounds.round + 1) return
+    if (what === ABSTENTION_BEGIN && this.ledger.add(validator, { from, until }) && until === GOODBYE) context.lastSeen.set(validator, -Infinity)
+    if (what !== ABSTENTION_RELEASE_REQUEST || until !== GOODBYE || from > context.rounds.round + 1) return
     this.ledger.release(validator, from)
     // Store the release before sending it, so that it survives a restart. The reply is sent when
     // the validator repeats its request.
-    if (lastVoteHeight(from, desk.genesis) > this.#storedUpTo) this.own.storeMarker(from)
-    else publishRest(desk, { what: REST_OVER, height: from, until: this.anchors.newestHeight, number, about: signer })
+    if (lastVoteHeight(from, context.genesis) > this.#storedUpTo) this.own.storeMarker(from)
+    else publishAbstentionMessage(context, { what: ABSTENTION_RELEASE, height: from, until: this.anchors.newestHeight, number, about: signer })
   }
 
   onStored(row: VoteRow, outcome: VoteOutcome | null): void {
-    const isMarker = restOfRows([row]).serial === this.#marker
+    const isMarker = abstentionFromRows([row]).serial === this.#marker
     if (isMarker) this.#marker = null
     if (outcome?.ok !== true) return
     this.#due.at = 0
     this.#storedUpTo = Math.max(this.#storedUpTo, row.height)
-    if (isMarker) this.anchors.tell()
+    if (isMarker) this.anchors.publishStored()
   }
 
   /**
@@ -125,11 +125,11 @@ export class RecoveryCoordinator {
    * @returns when to call again
    */
   tick(now: number): number {
-    const { rounds, tree, knowsLeaving } = this.desk
+    const { rounds, tree, hasRecoveryRules } = this.context
     if (now - this.#tickedAt > SILENCE_SLOTS * this.#slotMs) this.#awakeSince = now
     this.#tickedAt = now
-    if (this.anchors.isUnsaid) return this.#persistCheckpoint(now)
-    if (this.own.isLeaving || tree.final.height === 0 || !(knowsLeaving || this.#forcedRestart.isEnabled)) return Infinity
+    if (this.anchors.hasUnpublished) return this.#persistCheckpoint(now)
+    if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled)) return Infinity
     if (now >= this.#due.at || rounds.round !== this.#due.round) this.#due = { round: rounds.round, at: this.#examineRound(now) }
     return this.#due.at
   }
@@ -139,7 +139,7 @@ export class RecoveryCoordinator {
    * published checkpoint in a crash could sign a conflicting one.
    */
   #persistCheckpoint(now: number): number {
-    const { rounds } = this.desk
+    const { rounds } = this.context
     // The checkpoint's own write may still be among the pending actions.
     if (this.#marker === null && rounds.isDue(now)) return now + 1
     this.#marker ??= this.own.storeMarker(rounds.round)
@@ -147,19 +147,19 @@ export class RecoveryCoordinator {
   }
 
   #examineRound(now: number): number {
-    const { rounds, tree } = this.desk
+    const { rounds, tree } = this.context
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
     const isStuck = now >= overdueAt && (this.#isLongStalled(now) || !this.#hasQuorum(now))
     if (isStuck && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now))) this.#recover(now)
     else this.#endCall()
-    if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs)) this.#checkpoint(now, this.#target(now) ?? this.desk.head)
-    return this.anchors.isUnsaid ? now : Math.max(overdueAt, now + POLL_MS)
+    if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs)) this.#checkpoint(now, this.#target(now) ?? this.context.head)
+    return this.anchors.hasUnpublished ? now : Math.max(overdueAt, now + POLL_MS)
   }
 
   /** Whether the round has stalled for longer than taste can delay a vote (R8). */
   #isLongStalled(now: number): boolean {
-    const { rounds } = this.desk
+    const { rounds } = this.context
     return now >= (rounds.stalledSince(now) ?? Infinity) + MAX_TASTE_SLOTS * rounds.slotMs
   }
 
@@ -169,29 +169,29 @@ export class RecoveryCoordinator {
    * abstention.
    */
   #hasQuorum(now: number): boolean {
-    const { rounds } = this.desk
+    const { rounds } = this.context
     const set = rounds.setAt(rounds.round)
     const canVote = (validator: string): boolean => this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.anchors.lastHeight)
     return set !== null && isQuorum(weightOf(set, canVote), set.total)
   }
 
   #isPresent(validator: string, now: number): boolean {
-    return this.desk.isPresent(validator, now - SILENCE_SLOTS * this.#slotMs)
+    return this.context.isPresent(validator, now - SILENCE_SLOTS * this.#slotMs)
   }
 
   #hasVoted(validator: string): boolean {
-    const { rounds } = this.desk
+    const { rounds } = this.context
     return [...rounds.record(rounds.round).notarise.values()].some(votes => votes.has(validator))
   }
 
   #abstains(validator: string): boolean {
-    const { publicKey, rounds } = this.desk
-    return validator === hexOf(publicKey) ? this.ledger.covers(this.own.stored, rounds.round) : this.ledger.get(validator, rounds.round) !== null
+    const { publicKey, rounds } = this.context
+    return validator === cachedHex(publicKey) ? this.ledger.covers(this.own.stored, rounds.round) : this.ledger.get(validator, rounds.round) !== null
   }
 
   /** Returns every validator set that could finalise in this round or notarise in the next. */
   protected setsToBlock(): ValidatorSet[] {
-    const { rounds } = this.desk
+    const { rounds } = this.context
     return [...rounds.possibleSets(rounds.round), ...rounds.possibleSets(rounds.round + 1)]
   }
 
@@ -201,21 +201,21 @@ export class RecoveryCoordinator {
   }
 
   #recover(now: number): void {
-    const { desk, own } = this
-    const { round } = desk.rounds
+    const { context, own } = this
+    const { round } = context.rounds
     const target = this.#target(now)
     // A validator cannot revoke its abstention, so call for abstentions only when a checkpoint can
     // follow immediately.
     if (target === null) return
-    const validators = [...(desk.rounds.setAt(round)?.weights.keys() ?? [])]
+    const validators = [...(context.rounds.setAt(round)?.weights.keys() ?? [])]
     const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
     const call = (this.#call ??= { startedAt: now, sentAt: -Infinity, isSent: false, idle: this.#isLongStalled(now) ? idle() : [] })
     // The store rejects the authority's own abstention if its database is an old copy, which may
     // lack a checkpoint that the authority has signed.
-    const isReady = this.#abstains(hexOf(desk.publicKey))
+    const isReady = this.#abstains(cachedHex(context.publicKey))
     if (now >= call.sentAt + this.#slotMs || (isReady && !call.isSent)) {
       Object.assign(call, { sentAt: now, isSent: isReady })
-      if (isReady) publishRest(desk, { what: REST_CALL, height: round, until: round })
+      if (isReady) publishAbstentionMessage(context, { what: ABSTENTION_CALL, height: round, until: round })
       else own.begin(round)
     }
     if (!isReady) return
@@ -234,7 +234,7 @@ export class RecoveryCoordinator {
    * block. Both extend a notarised parent.
    */
   #target(now: number): BlockEntry | null {
-    const { rounds, tree, head } = this.desk
+    const { rounds, tree, head } = this.context
     if (head.height >= rounds.round) return head
     const parents = rounds.notarisedAt(rounds.round - 1).map(({ hash }) => hash)
     const votes = (entry: BlockEntry): number => rounds.record(rounds.round).notarise.get(entry.hash)?.size ?? 0
@@ -247,10 +247,10 @@ export class RecoveryCoordinator {
    * Signs a checkpoint whose validator set is every agent that is present and not in `excluded`.
    */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
-    const { heard, knowsLeaving, publicKey } = this.desk
-    // Under older rules the authority continues alone, so that it can upgrade them (renewRules.ts).
-    const isMember = (agent: string): boolean => agent === toHex(publicKey) || (knowsLeaving && !excluded.includes(agent))
-    const without = new Set([...heard.roll.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now)))
+    const { lastSeen, hasRecoveryRules, publicKey } = this.context
+    // Under older rules the authority continues alone, so that it can upgrade them (upgradeRules.ts).
+    const isMember = (agent: string): boolean => agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
+    const without = new Set([...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now)))
     if (this.anchors.submit(now, { target, without }).ok) this.#call = null
   }
 }

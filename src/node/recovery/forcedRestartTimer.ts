@@ -1,5 +1,5 @@
 /** The timer behind `--anchor-after`, which restarts a stuck room without proof that it is safe. */
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 
 export class ForcedRestartTimer {
   /** The time since which the room has been stuck while this node was connected to it. */
@@ -7,7 +7,7 @@ export class ForcedRestartTimer {
   #peers = { count: 0, joinedAt: -Infinity }
 
   constructor(
-    readonly desk: Desk,
+    readonly context: NodeContext,
     readonly timeoutMs: number
   ) {}
 
@@ -23,11 +23,11 @@ export class ForcedRestartTimer {
    * @param listenMs how long a new peer has to show that the room has made progress
    */
   hasExpired(now: number, isStuck: boolean, listenMs: number): boolean {
-    const { peers, tree } = this.desk
+    const { peers, tree } = this.context
     if (peers.size > this.#peers.count) this.#peers.joinedAt = now
     this.#peers.count = peers.size
     const isConnected = peers.all().some(({ peer, publicKey, light }) => publicKey !== null && !light && !peers.local.includes(peer))
-    const isCounting = isStuck && isConnected && peers.furthest(tree.final.height) <= 1
+    const isCounting = isStuck && isConnected && peers.maxLead(tree.final.height) <= 1
     this.#since = isCounting ? (this.#since ?? now) : null
     return this.#since !== null && now >= this.#since + this.timeoutMs && now >= this.#peers.joinedAt + listenMs
   }

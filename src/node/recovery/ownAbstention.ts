@@ -6,14 +6,14 @@
  * authority releases it.
  */
 import { equalBytes, toHex } from '../../core/bytes'
-import { GOODBYE, restOfRows, rowOfRest, silences } from '../../core/consensus/rest'
-import type { Rest } from '../../core/consensus/rest'
+import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt } from '../../core/consensus/rest'
+import type { AbstentionRange } from '../../core/consensus/rest'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import { REST_BEGINS, REST_CALL, REST_OVER, REST_RETURNS } from '../../core/schema'
-import type { Rest as RestMessage } from '../../core/schema'
-import { signRest } from '../../core/signing'
+import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
+import type { AbstentionMessage as RestMessage } from '../../core/schema'
+import { signAbstention } from '../../core/signing'
 import { isAuthority } from '../../core/state/rule'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 
 /**
  * A leaving node abstains only if it has seen the authority within this many slots (two presence
@@ -27,7 +27,7 @@ const MAX_REQUESTS = 16
 
 export class OwnAbstention {
   /** The abstention recorded in the database. Only a stored abstention is signed (R6). */
-  stored: Rest | null = null
+  stored: AbstentionRange | null = null
   /**
    * True once the user has left. The node then ignores calls to abstain and requests no release.
    */
@@ -40,25 +40,25 @@ export class OwnAbstention {
    */
   #requests: number[] = []
 
-  constructor(readonly desk: Desk) {}
+  constructor(readonly context: NodeContext) {}
 
   restore(rows: readonly VoteRow[]): void {
-    const { rest, serial } = restOfRows(rows)
+    const { abstention, serial } = abstentionFromRows(rows)
     this.#serial = serial
-    this.stored = rest
-    this.desk.rounds.restFrom(rest)
+    this.stored = abstention
+    this.context.rounds.setAbstention(abstention)
     // Only the authority relies on abstentions, so it can safely end its own after a restart.
     if (this.#isAuthority) this.end()
   }
 
   get #isAuthority(): boolean {
-    return isAuthority(this.desk.genesis, this.desk.publicKey)
+    return isAuthority(this.context.genesis, this.context.publicKey)
   }
 
   /** The abstention that keeps this node from voting in the current round. */
-  get active(): Rest | null {
-    const { rounds, genesis } = this.desk
-    return silences(rounds.rest, rounds.round, genesis) ? rounds.rest : null
+  get active(): AbstentionRange | null {
+    const { rounds, genesis } = this.context
+    return forbidsVoteAt(rounds.abstention, rounds.round, genesis) ? rounds.abstention : null
   }
 
   /**
@@ -66,10 +66,10 @@ export class OwnAbstention {
    * recovery and could not be released later.
    */
   leave(): void {
-    const { genesis, heard, now, tree } = this.desk
+    const { genesis, lastSeen, now, tree } = this.context
     this.isLeaving = true
     this.#requests = []
-    const isReachable = heard.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
+    const isReachable = lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
     if (this.#isAuthority || !isReachable) return
     // Keep the end height of an active answer. Turning it into a goodbye would allow it to be
     // released.
@@ -77,31 +77,31 @@ export class OwnAbstention {
   }
 
   receive({ what, signer, about, height, until, number }: RestMessage): void {
-    const { genesis, knowsLeaving, publicKey, tree } = this.desk
-    if (!knowsLeaving || this.isLeaving || !isAuthority(genesis, signer)) return
+    const { genesis, hasRecoveryRules, publicKey, tree } = this.context
+    if (!hasRecoveryRules || this.isLeaving || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
-    if (what === REST_CALL && goodbye === null && until > tree.final.height) this.begin(until)
+    if (what === ABSTENTION_CALL && goodbye === null && until > tree.final.height) this.begin(until)
     // `until` is the height of the newest checkpoint. That checkpoint may rely on the goodbye, so
     // this node must learn it before voting again.
-    const isRelease = what === REST_OVER && equalBytes(about, publicKey) && tree.final.height >= until
+    const isRelease = what === ABSTENTION_RELEASE && equalBytes(about, publicKey) && tree.final.height >= until
     if (isRelease && height === goodbye?.from && this.#requests.includes(number)) this.end()
   }
 
   /** Starts or extends the abstention. @param until a checkpoint at or above this height ends it */
   begin(until: number): void {
-    const abstention = this.desk.rounds.beginRest(until)
+    const abstention = this.context.rounds.beginAbstention(until)
     if (isSame(abstention, this.stored)) this.#announce(abstention)
     else this.#store(abstention)
   }
 
   end(): void {
-    const { rounds } = this.desk
-    if (rounds.rest === null) return
-    this.recordEnd(rounds.rest)
-    rounds.restFrom(null)
+    const { rounds } = this.context
+    if (rounds.abstention === null) return
+    this.recordEnd(rounds.abstention)
+    rounds.setAbstention(null)
   }
 
-  recordEnd({ from }: Rest): void {
+  recordEnd({ from }: AbstentionRange): void {
     this.stored = null
     this.#requests = []
     this.storeMarker(from)
@@ -116,23 +116,23 @@ export class OwnAbstention {
     return this.#serial
   }
 
-  #store(abstention: Rest): void {
-    this.desk.effect({ type: 'store', row: rowOfRest(abstention, ++this.#serial, this.desk.genesis), blocks: [] })
+  #store(abstention: AbstentionRange): void {
+    this.context.effect({ type: 'store', row: abstentionToRow(abstention, ++this.#serial, this.context.genesis), blocks: [] })
   }
 
   onStored(row: VoteRow, outcome: VoteOutcome | null): void {
-    const { rounds, tree } = this.desk
-    const { rest } = restOfRows([row])
-    if (outcome === null || rest === null || !isSame(rest, rounds.rest)) return
-    if (outcome.ok) return this.#announce((this.stored = rest))
+    const { rounds, tree } = this.context
+    const { abstention } = abstentionFromRows([row])
+    if (outcome === null || abstention === null || !isSame(abstention, rounds.abstention)) return
+    if (outcome.ok) return this.#announce((this.stored = abstention))
     // The store rejected the write because the height was already closed, so the new abstention is
     // not binding.
-    rounds.restFrom(this.stored)
-    if (this.isLeaving && rest.from <= tree.final.height) this.leave()
+    rounds.setAbstention(this.stored)
+    if (this.isLeaving && abstention.from <= tree.final.height) this.leave()
   }
 
-  #announce(abstention: Rest): void {
-    if (!this.#isAuthority) publishRest(this.desk, { what: REST_BEGINS, height: abstention.from, until: abstention.until })
+  #announce(abstention: AbstentionRange): void {
+    if (!this.#isAuthority) publishAbstentionMessage(this.context, { what: ABSTENTION_BEGIN, height: abstention.from, until: abstention.until })
   }
 
   /**
@@ -141,11 +141,11 @@ export class OwnAbstention {
    * @returns when to call again
    */
   tick(now: number): number {
-    const { stored, desk } = this
+    const { stored, context } = this
     if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) return Infinity
     if (now < this.#repeatAt) return this.#repeatAt
     if (stored.until !== GOODBYE) this.#announce(stored)
-    else this.#requests = [publishRest(desk, { what: REST_RETURNS, height: stored.from, until: stored.until }), ...this.#requests].slice(0, MAX_REQUESTS)
+    else this.#requests = [publishAbstentionMessage(context, { what: ABSTENTION_RELEASE_REQUEST, height: stored.from, until: stored.until }), ...this.#requests].slice(0, MAX_REQUESTS)
     return (this.#repeatAt = now + REPEAT_MS)
   }
 }
@@ -155,10 +155,10 @@ export class OwnAbstention {
  * current time to make each message unique. A reply instead echoes the number of its request.
  * @returns the message's number
  */
-export function publishRest(desk: Desk, fields: Pick<RestMessage, 'what' | 'height' | 'until'> & Partial<Pick<RestMessage, 'number' | 'about'>>): number {
-  const message = { number: Math.floor(desk.now) % 2 ** 32, about: new Uint8Array(32), ...fields }
-  desk.publish('rest', 'rest', signRest(desk.networkId, message, desk.signer))
+export function publishAbstentionMessage(context: NodeContext, fields: Pick<RestMessage, 'what' | 'height' | 'until'> & Partial<Pick<RestMessage, 'number' | 'about'>>): number {
+  const message = { number: Math.floor(context.now) % 2 ** 32, about: new Uint8Array(32), ...fields }
+  context.publish('rest', 'rest', signAbstention(context.networkId, message, context.signer))
   return message.number
 }
 
-const isSame = (a: Rest, b: Rest | null): boolean => a.from === b?.from && a.until === b.until
+const isSame = (a: AbstentionRange, b: AbstentionRange | null): boolean => a.from === b?.from && a.until === b.until

@@ -3,12 +3,12 @@
  * latest state and returns transaction intents, which are submitted like the user's own.
  */
 import { SocialCycle } from '../../agent/social/cycle'
-import type { SocialLife } from '../../agent/social/life'
-import { WINDOW } from '../../agent/social/effectiveness'
-import type { Chance, Person, SeenAlliance, SeenMeme, SocialMoment } from '../../agent/social/view'
+import type { SocialStatus } from '../../agent/social/life'
+import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../agent/social/effectiveness'
+import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../../agent/social/view'
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
-import { equalBytes, fromUtf8, hexOf, toHex, utf8 } from '../../core/bytes'
+import { equalBytes, fromUtf8, cachedHex, toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { taggedHash } from '../../core/crypto/hash'
 import { MAX_MEMES } from '../../core/limits'
@@ -22,16 +22,16 @@ import { TX_MEME } from '../../core/state/transactions'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeCore } from '../nodeCore'
 import { payloadOfDraft } from './content'
-import { inspect } from './memes'
+import { inspectMeme } from './memes'
 import { personalityOfRecord } from './personality'
 import { alliancesNaming } from './socialView'
 
 /** An agent observes this many of the most recently active agents, enough for two classes. */
-const PEOPLE_SEEN = 64
+const MAX_OBSERVED_AGENTS = 64
 /** An agent observes this many of the most recent memes. */
-const MEMES_SEEN = 48
+const MAX_OBSERVED_MEMES = 48
 
-export class AgentLife {
+export class SocialAgent {
   readonly cycle = new SocialCycle()
   #height = -1
 
@@ -49,16 +49,16 @@ export class AgentLife {
     this.#height = head.height
     const own = head.state.agent(core.publicKey)
     if (own?.status !== AGENT_ACTIVE) return []
-    const moment = momentOf(core, head, head.state, own)
-    const chance: Chance = (label, below) => {
+    const moment = socialMomentOf(core, head, head.state, own)
+    const random: SeededRandom = (label, below) => {
       const digest = taggedHash('agent', core.publicKey, head.hashBytes, utf8(label))
       return new DataView(digest.buffer, digest.byteOffset).getUint32(0, true) % below
     }
-    return this.cycle.step(core.production.config, moment, chance, draft => qualityOf(core, draft), silent)
+    return this.cycle.step(core.production.config, moment, random, draft => draftQuality(core, draft), silent)
   }
 
-  life(): SocialLife {
-    return this.cycle.life(this.core.production.config)
+  life(): SocialStatus {
+    return this.cycle.status(this.core.production.config)
   }
 }
 
@@ -66,17 +66,17 @@ export class AgentLife {
  * Scores a draft with the same rule that every node applies.
  * @returns null if the draft is invalid or already on the chain
  */
-export function qualityOf(core: NodeCore, draft: MemeDraft): number | null {
+export function draftQuality(core: NodeCore, draft: MemeDraft): number | null {
   const payload = payloadOfDraft(draft)
   if (!payload.ok) return null
-  const { quality, published } = inspect(core, payload.value)
+  const { quality, published } = inspectMeme(core, payload.value)
   return published ? null : (quality?.quality ?? null)
 }
 
 /** Collects everything that the agent can observe at the given head. */
-export function momentOf(core: NodeCore, head: BlockEntry, state: WorldState, own: AgentRecord): SocialMoment {
+export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldState, own: AgentRecord): SocialMoment {
   const { height } = state
-  const me = state.place(core.publicKey)!
+  const me = state.positionOf(core.publicKey)!
   const incoming = new Map(incomingTrust(state, me, height).map(({ from, trust }) => [from, trust]))
   const trusts = [...incoming.values()]
   const memes = memesOf(core, state, me)
@@ -88,23 +88,23 @@ export function momentOf(core: NodeCore, head: BlockEntry, state: WorldState, ow
     influence: influenceOf(state, me, height),
     meanTrust: trusts.length === 0 ? 0 : Math.trunc(trusts.reduce((sum, trust) => sum + trust, 0) / trusts.length),
     hasTurn: core.hasTurn(),
-    memeWaits: core.memeAttached || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_MEME),
-    people: peopleOf(core, head, state, me, incoming),
+    memePending: core.memeAttached || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_MEME),
+    agents: otherAgentsOf(core, head, state, me, incoming),
     alliances: alliancesOf(core, state),
     memes,
-    air: [...memes.flatMap(({ tags, height: at }) => (at + WINDOW >= height ? tags : [])), ...recentDramas(state)]
+    recentTags: [...memes.flatMap(({ tags, height: at }) => (at + EFFECTIVENESS_WINDOW_BLOCKS >= height ? tags : [])), ...recentDramas(state)]
   }
 }
 
-function peopleOf(core: NodeCore, head: BlockEntry, state: WorldState, me: number, incoming: ReadonlyMap<number, number>): Person[] {
-  const opinions = opinionsOnOwn(core, head)
+function otherAgentsOf(core: NodeCore, head: BlockEntry, state: WorldState, me: number, incoming: ReadonlyMap<number, number>): OtherAgent[] {
+  const opinions = opinionsOnOwnBlocks(core, head)
   const weights = core.rounds.setAt(core.rounds.round)?.weights
   return state
     .agents()
     .flatMap((record, place) => (record.status === AGENT_ACTIVE && place !== me ? [{ record, place }] : []))
     .sort((a, b) => b.record.lastActivity - a.record.lastActivity || a.place - b.place)
-    .slice(0, PEOPLE_SEEN)
-    .map(({ record, place }): Person => {
+    .slice(0, MAX_OBSERVED_AGENTS)
+    .map(({ record, place }): OtherAgent => {
       const publicKey = toHex(record.publicKey)
       return {
         publicKey,
@@ -121,14 +121,14 @@ function peopleOf(core: NodeCore, head: BlockEntry, state: WorldState, me: numbe
 }
 
 /** Counts each validator's opinions of this agent's blocks among the last WINDOW blocks. */
-function opinionsOnOwn(core: NodeCore, head: BlockEntry): Map<string, { approvals: number; rejections: number }> {
+function opinionsOnOwnBlocks(core: NodeCore, head: BlockEntry): Map<string, { approvals: number; rejections: number }> {
   const found = new Map<string, { approvals: number; rejections: number }>()
-  let looked = 0
-  for (let entry: BlockEntry | undefined = head; entry !== undefined && looked < WINDOW; entry = core.tree.get(entry.parent)) {
-    looked++
+  let scanned = 0
+  for (let entry: BlockEntry | undefined = head; entry !== undefined && scanned < EFFECTIVENESS_WINDOW_BLOCKS; entry = core.tree.get(entry.parent)) {
+    scanned++
     if (!equalBytes(entry.header.proposer, core.publicKey)) continue
-    for (const { agent, verdict } of core.opinions.of(entry.height, entry.hash)) {
-      const key = hexOf(agent)
+    for (const { agent, verdict } of core.opinions.forBlock(entry.height, entry.hash)) {
+      const key = cachedHex(agent)
       const known = found.get(key) ?? { approvals: 0, rejections: 0 }
       found.set(key, verdict === VERDICT_APPROVE ? { ...known, approvals: known.approvals + 1 } : { ...known, rejections: known.rejections + 1 })
     }
@@ -154,7 +154,7 @@ function alliancesOf(core: NodeCore, state: WorldState): SeenAlliance[] {
 function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
   const seen: SeenMeme[] = []
   for (const record of recentMemes(state)) {
-    if (seen.length >= MEMES_SEEN) break
+    if (seen.length >= MAX_OBSERVED_MEMES) break
     const { reactions } = influenceAt(state, record.number % MAX_MEMES)
     const count = (name: string): number => reactions.filter(({ kind }) => REACTIONS.find(({ number }) => number === kind)?.name === name).length
     seen.push({
@@ -175,7 +175,7 @@ function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
 function recentDramas(state: WorldState): string[] {
   const names: string[] = []
   for (const { kind, height } of recentDrama(state)) {
-    if (height + WINDOW < state.height) break
+    if (height + EFFECTIVENESS_WINDOW_BLOCKS < state.height) break
     names.push(dramaName(kind))
   }
   return names

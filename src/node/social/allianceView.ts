@@ -15,12 +15,12 @@ const STATUS: Record<number, AllianceStatus> = {
 }
 
 /** The viewing agent's public key and a function that resolves agent names. */
-export interface Looker {
+export interface Viewer {
   readonly self: Uint8Array
   readonly nameOf: (publicKey: Uint8Array) => string
 }
 
-export function allianceView({ self, nameOf }: Looker, { id, status, offer, signed, offeredAt, formedAt, until, brokenBy }: AllianceRecord): AllianceView {
+export function allianceView({ self, nameOf }: Viewer, { id, status, offer, signed, offeredAt, formedAt, until, brokenBy }: AllianceRecord): AllianceView {
   const { proposer, purpose, label, members, terms } = offer
   const me = members.findIndex(member => equalBytes(member, self))
   const hasSigned = (place: number): boolean => (signed & (1 << place)) !== 0

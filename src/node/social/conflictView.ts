@@ -3,7 +3,7 @@
  * contradictions that could be disputed.
  */
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView, DisputableView, DisputedView, NamedAgent } from '../../bridge/conflicts'
-import { compareBytes, equalBytes, hexOf, toHex } from '../../core/bytes'
+import { compareBytes, equalBytes, cachedHex, toHex } from '../../core/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { encode } from '../../core/codec'
 import { nameFromBytes } from '../../core/names'
@@ -17,20 +17,20 @@ import {
   CONFLICT_INCONSISTENT,
   conflictAt,
   conflictId,
-  conflictPlace,
-  FALSE_CLAIM,
+  conflictPosition,
+  FALSE_CLAIM_PENALTY,
   outcomeOf,
-  TWO_FACED,
+  DIVERGENCE_PENALTY,
   weightsOf
 } from '../../core/state/conflicts'
 import { influenceOf } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 
 /** The maximum number of contradictions offered to the user for dispute. */
-const DISPUTABLE_SHOWN = 16
+const MAX_DISPUTABLE_SHOWN = 16
 
 const KINDS: Record<number, ConflictKind> = { [CONFLICT_DIVERGENT]: 'divergent', [CONFLICT_INCONSISTENT]: 'inconsistent', [CONFLICT_CLASH]: 'clash' }
-const STAKES: Record<number, number> = { [CONFLICT_DIVERGENT]: TWO_FACED, [CONFLICT_INCONSISTENT]: FALSE_CLAIM }
+const STAKES: Record<number, number> = { [CONFLICT_DIVERGENT]: DIVERGENCE_PENALTY, [CONFLICT_INCONSISTENT]: FALSE_CLAIM_PENALTY }
 const STRATEGIES: Record<number, ConflictStrategy> = { [STRATEGY_PERSONALITY]: 'personality', [STRATEGY_SOCIAL]: 'social' }
 
 /** The inputs from which conflict views are derived. */
@@ -55,7 +55,7 @@ interface Weighing {
  * Caches the weighings of decided conflicts by id. The states that they are computed from are
  * evicted over time, and the weights of a decided conflict never change.
  */
-export class Weighings {
+export class WeighingCache {
   readonly #known = new Map<string, Weighing>()
 
   /**
@@ -64,7 +64,7 @@ export class Weighings {
    */
   of(source: ConflictSource, conflict: ConflictRecord): Weighing | null {
     if (conflict.outcome === 0) return weigh(source.state, conflict, source.state.height + 1)
-    const id = hexOf(conflict.id)
+    const id = cachedHex(conflict.id)
     const before = this.#known.get(id) ?? this.#atDecision(source, conflict)
     if (before !== null) this.#known.set(id, before)
     return before
@@ -83,7 +83,7 @@ export class Weighings {
   }
 
   /** Evicts the conflicts that are no longer in the state. */
-  keep(ids: ReadonlySet<string>): void {
+  retainOnly(ids: ReadonlySet<string>): void {
     for (const id of this.#known.keys()) if (!ids.has(id)) this.#known.delete(id)
   }
 }
@@ -101,15 +101,15 @@ function weigh(state: WorldState, conflict: ConflictRecord, height: number): Wei
 }
 
 /** Returns open conflicts first. Within each group, the newest comes first. */
-export function conflictViews(source: ConflictSource, weighings: Weighings): ConflictView[] {
+export function conflictViews(source: ConflictSource, weighings: WeighingCache): ConflictView[] {
   const { conflicts } = source.state.view.social
   const records = Array.from({ length: conflicts.length }, (_, place) => ({ place, record: conflictAt(source.state, place) }))
-  weighings.keep(new Set(records.map(({ record }) => hexOf(record.id))))
+  weighings.retainOnly(new Set(records.map(({ record }) => cachedHex(record.id))))
   records.sort((a, b) => Number(a.record.outcome !== 0) - Number(b.record.outcome !== 0) || b.record.openedAt - a.record.openedAt || b.place - a.place)
   return records.map(({ place, record }) => conflictView(source, weighings, place, record))
 }
 
-function conflictView(source: ConflictSource, weighings: Weighings, place: number, record: ConflictRecord): ConflictView {
+function conflictView(source: ConflictSource, weighings: WeighingCache, place: number, record: ConflictRecord): ConflictView {
   const { state, nameOf } = source
   const named = (publicKey: Uint8Array): NamedAgent => ({ publicKey: toHex(publicKey), name: nameOf(publicKey) })
   const weighing = weighings.of(source, record)
@@ -141,7 +141,7 @@ function conflictView(source: ConflictSource, weighings: Weighings, place: numbe
     voicesNeeded: weighing === null ? null : Math.ceil(weighing.validators / 3),
     standing: choiceName(outcome),
     decided,
-    mayJudge: mayJudge(source, record)
+    mayJudge: votingEligibility(source, record)
   }
 }
 
@@ -163,8 +163,8 @@ function labelOf(alliance: AllianceRecord | null, nameOf: ConflictSource['nameOf
  * Predicts whether the conflict vote transaction rule would accept this agent's vote at the next
  * height.
  */
-function mayJudge({ state, self }: ConflictSource, { subject, ballots, closesAt, outcome }: ConflictRecord): ConflictView['mayJudge'] {
-  const own = state.place(self)
+function votingEligibility({ state, self }: ConflictSource, { subject, ballots, closesAt, outcome }: ConflictRecord): ConflictView['mayJudge'] {
+  const own = state.positionOf(self)
   if (own === null) return 'stranger'
   if (ballots.some(({ agent }) => agent === own)) return 'said'
   if (outcome !== 0 || state.height + 1 >= closesAt) return 'closed'
@@ -174,10 +174,10 @@ function mayJudge({ state, self }: ConflictSource, { subject, ballots, closesAt,
 // ----------------------------------------------------------------------- disputable contradictions
 
 /** @param tree searched for non-final blocks whose transactions contradict final ones */
-export function disputable({ state, nameOf }: ConflictSource, tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): DisputableView[] {
+export function findDisputable({ state, nameOf }: ConflictSource, tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): DisputableView[] {
   const named = (publicKey: Uint8Array): NamedAgent => ({ publicKey: toHex(publicKey), name: nameOf(publicKey) })
   const isNew = (kind: number, subject: Uint8Array, first: Uint8Array, second: Uint8Array): boolean =>
-    conflictPlace(state, conflictId(kind, { subject, first, second })) === null
+    conflictPosition(state, conflictId(kind, { subject, first, second })) === null
   const ofAlliance = (alliance: AllianceRecord): DisputedView => ({ id: toHex(alliance.id), label: labelOf(alliance, nameOf) })
   const clashes = clashesIn(state)
     .filter(({ member, first, second }) => isNew(CONFLICT_CLASH, member, first.id, second.id))
@@ -194,7 +194,7 @@ export function disputable({ state, nameOf }: ConflictSource, tree: Pick<BlockTr
       evidence: [toHex(encode(Transaction, first)), toHex(encode(Transaction, second))],
       height
     }))
-  return [...clashes, ...divergent].slice(0, DISPUTABLE_SHOWN)
+  return [...clashes, ...divergent].slice(0, MAX_DISPUTABLE_SHOWN)
 }
 
 /**
@@ -221,16 +221,16 @@ function clashesIn(state: WorldState): { member: Uint8Array; first: AllianceReco
  */
 function divergencesIn(tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): { pair: [Transaction, Transaction]; height: number }[] {
   const isFinal = (entry: BlockEntry): boolean => entry === tree.final || tree.isAncestor(entry, tree.final)
-  const lost = new Map<string, Transaction>()
-  const kept: BlockEntry[] = []
+  const nonFinalTransactions = new Map<string, Transaction>()
+  const finalBlocks: BlockEntry[] = []
   for (const entry of tree.all()) {
-    if (entry.height <= tree.final.height && isFinal(entry)) kept.push(entry)
-    else for (const transaction of entry.transactions ?? []) lost.set(placeOf(transaction), transaction)
+    if (entry.height <= tree.final.height && isFinal(entry)) finalBlocks.push(entry)
+    else for (const transaction of entry.transactions ?? []) nonFinalTransactions.set(senderNonceKey(transaction), transaction)
   }
-  if (lost.size === 0) return []
-  return kept.flatMap(({ transactions, height }) =>
+  if (nonFinalTransactions.size === 0) return []
+  return finalBlocks.flatMap(({ transactions, height }) =>
     (transactions ?? []).flatMap(transaction => {
-      const other = lost.get(placeOf(transaction))
+      const other = nonFinalTransactions.get(senderNonceKey(transaction))
       if (other === undefined || equalBytes(other.signature, transaction.signature)) return []
       const [first, second] = [transaction, other].sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
       return [{ pair: [first!, second!] as [Transaction, Transaction], height }]
@@ -238,4 +238,4 @@ function divergencesIn(tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): {
   )
 }
 
-const placeOf = ({ sender, nonce }: Transaction): string => `${hexOf(sender)}/${nonce}`
+const senderNonceKey = ({ sender, nonce }: Transaction): string => `${cachedHex(sender)}/${nonce}`

@@ -11,18 +11,18 @@ import { TX_CONFLICT } from '../../core/state/transactions'
 import type { WorldState } from '../../core/state/worldState'
 import { compose } from '../../core/testing/network'
 import { Room, TERMS } from '../../core/testing/room'
-import { conflictViews, disputable, Weighings } from './conflictView'
+import { conflictViews, findDisputable, WeighingCache } from './conflictView'
 import type { ConflictSource } from './conflictView'
-import { readWish } from '../wishes/table'
-import type { Asker } from '../wishes/table'
+import { parseIntent } from '../wishes/table'
+import type { Requester } from '../wishes/table'
 
-const LIAR = 3
+const ADVERSARY = 3
 
 /** A test room that records its state at each height. */
-class Watched {
+class RecordedRoom {
   readonly room: Room
   readonly states = new Map<number, WorldState>()
-  readonly weighings = new Weighings()
+  readonly weighings = new WeighingCache()
 
   constructor(strategy: number, founders = 5) {
     this.room = new Room(founders, { conflictStrategy: strategy })
@@ -46,28 +46,28 @@ class Watched {
   }
 }
 
-function quarrel(strategy: number): Watched {
-  const watched = new Watched(strategy)
-  const { room } = watched
-  room.say(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, pairOf(room)))
-  return watched.mine()
+function roomWithConflict(strategy: number): RecordedRoom {
+  const recorded = new RecordedRoom(strategy)
+  const { room } = recorded
+  room.submit(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, divergentTransfers(room)))
+  return recorded.mine()
 }
 
 /** Returns two transfers from the adversary with the same nonce. */
-function pairOf(room: Room): { first: Transaction; second: Transaction } {
+function divergentTransfers(room: Room): { first: Transaction; second: Transaction } {
   const [first, second] = [1n, 2n]
-    .map(amount => compose.transfer(room.network.networkId, room.signers[LIAR]!, 0, room.key(0), amount))
+    .map(amount => compose.transfer(room.network.networkId, room.signers[ADVERSARY]!, 0, room.key(0), amount))
     .sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
   return { first: first!, second: second! }
 }
 
-const askerWith = (stateAt: Asker['stateAt']): Asker => ({ publicKey: new Uint8Array(32), record: null, stateAt })
+const askerWith = (stateAt: Requester['stateAt']): Requester => ({ publicKey: new Uint8Array(32), record: null, stateAt })
 
 describe('conflict views', () => {
   it('shows the remaining blocks, the tally and the outcome that the rule would reach for an open conflict', () => {
-    const watched = quarrel(STRATEGY_MAJORITY)
-    const { room } = watched
-    expect(watched.view()).toMatchObject({
+    const recorded = roomWithConflict(STRATEGY_MAJORITY)
+    const { room } = recorded
+    expect(recorded.view()).toMatchObject({
       kind: 'divergent',
       strategy: 'majority',
       place: 0,
@@ -84,19 +84,19 @@ describe('conflict views', () => {
       decided: false,
       mayJudge: 'yes'
     })
-    expect(watched.view(LIAR).mayJudge).toBe('subject')
-    expect(conflictViews({ ...watched.source(0), self: new Uint8Array(32) }, watched.weighings)[0]!.mayJudge).toBe('stranger')
+    expect(recorded.view(ADVERSARY).mayJudge).toBe('subject')
+    expect(conflictViews({ ...recorded.source(0), self: new Uint8Array(32) }, recorded.weighings)[0]!.mayJudge).toBe('stranger')
     const { id, closesAt } = conflictAt(room.state, 0)
-    room.say(room.opinion(0, id, CHOICE_FIRST))
-    expect(watched.mine().view()).toMatchObject({ standing: 'void', mayJudge: 'said', tally: { keepFirst: 1 }, blocksLeft: 14 })
-    room.say(room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND))
-    expect(watched.mine().view(4)).toMatchObject({ standing: 'keepFirst', mayJudge: 'yes', tally: { keepFirst: 2, keepSecond: 1, void: 0 } })
-    watched.mine(closesAt - 1 - room.tip.height)
+    room.submit(room.opinion(0, id, CHOICE_FIRST))
+    expect(recorded.mine().view()).toMatchObject({ standing: 'void', mayJudge: 'said', tally: { keepFirst: 1 }, blocksLeft: 14 })
+    room.submit(room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND))
+    expect(recorded.mine().view(4)).toMatchObject({ standing: 'keepFirst', mayJudge: 'yes', tally: { keepFirst: 2, keepSecond: 1, void: 0 } })
+    recorded.mine(closesAt - 1 - room.tip.height)
     // A vote sent now would arrive too late, so the screen does not offer to vote.
-    expect(watched.view(4)).toMatchObject({ blocksLeft: 0, decided: false, mayJudge: 'closed' })
-    expect(room.refusal(room.opinion(4, id, CHOICE_FIRST))).toBe('opinions-closed')
-    expect(watched.mine().view()).toMatchObject({ decided: true, standing: 'keepFirst', tally: { keepFirst: 2, keepSecond: 1 }, voicesNeeded: 2 })
-    expect(watched.view().opinions.map(({ choice, weight }) => [choice, weight])).toEqual([
+    expect(recorded.view(4)).toMatchObject({ blocksLeft: 0, decided: false, mayJudge: 'closed' })
+    expect(room.rejectionCode(room.opinion(4, id, CHOICE_FIRST))).toBe('opinions-closed')
+    expect(recorded.mine().view()).toMatchObject({ decided: true, standing: 'keepFirst', tally: { keepFirst: 2, keepSecond: 1 }, voicesNeeded: 2 })
+    expect(recorded.view().opinions.map(({ choice, weight }) => [choice, weight])).toEqual([
       ['keepFirst', 1],
       ['keepFirst', 1],
       ['keepSecond', 1]
@@ -104,10 +104,10 @@ describe('conflict views', () => {
   })
 
   it('shows the weights that decide the outcome, and the uncapped weight of a capped vote', () => {
-    const social = quarrel(STRATEGY_SOCIAL)
+    const social = roomWithConflict(STRATEGY_SOCIAL)
     const { room } = social
     const { id } = conflictAt(room.state, 0)
-    room.say(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_SECOND), room.opinion(2, id, CHOICE_SECOND))
+    room.submit(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_SECOND), room.opinion(2, id, CHOICE_SECOND))
     social.mine()
     const edit = room.state.edit()
     edit.update(room.key(0), { reputation: 1000 })
@@ -121,58 +121,58 @@ describe('conflict views', () => {
     expect(view).toMatchObject({ strategy: 'social', standing: 'keepFirst', tally: { keepFirst: 3 * median, keepSecond: 2 * median } })
     expect(others.every(({ uncapped }) => uncapped === null)).toBe(true)
 
-    const personality = quarrel(STRATEGY_PERSONALITY)
-    personality.room.say(personality.room.opinion(0, conflictAt(personality.room.state, 0).id, CHOICE_VOID))
+    const personality = roomWithConflict(STRATEGY_PERSONALITY)
+    personality.room.submit(personality.room.opinion(0, conflictAt(personality.room.state, 0).id, CHOICE_VOID))
     expect(personality.mine().view().opinions).toMatchObject([{ weight: 500, uncapped: null }])
   })
 
   it('retains the cached weights of a decided conflict after its state is evicted, and reports null if none were cached', () => {
-    const watched = quarrel(STRATEGY_MAJORITY)
-    const { room } = watched
+    const recorded = roomWithConflict(STRATEGY_MAJORITY)
+    const { room } = recorded
     const { id, closesAt } = conflictAt(room.state, 0)
-    room.say(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_FIRST))
-    watched.mine(closesAt - room.tip.height)
-    const seen = watched.view()
-    watched.states.clear()
-    expect(watched.view()).toEqual(seen)
-    const [late] = conflictViews(watched.source(0), new Weighings())
+    room.submit(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_FIRST))
+    recorded.mine(closesAt - room.tip.height)
+    const seen = recorded.view()
+    recorded.states.clear()
+    expect(recorded.view()).toEqual(seen)
+    const [late] = conflictViews(recorded.source(0), new WeighingCache())
     expect(late).toMatchObject({ decided: true, standing: 'keepFirst', tally: null, validators: null, opinions: [{ weight: null }, { weight: null }] })
   })
 
   it('offers a member of two mutually exclusive alliances for dispute', () => {
-    const watched = new Watched(STRATEGY_MAJORITY)
-    const { room } = watched
+    const recorded = new RecordedRoom(STRATEGY_MAJORITY)
+    const { room } = recorded
     const form = (other: number): Uint8Array => {
-      room.say(room.alliance(LIAR, [LIAR, other], { terms: { ...TERMS, durationBlocks: 100, exclusive: 1 } }))
-      watched.mine()
+      room.submit(room.alliance(ADVERSARY, [ADVERSARY, other], { terms: { ...TERMS, durationBlocks: 100, exclusive: 1 } }))
+      recorded.mine()
       const { alliances, allianceCount } = room.state.view.social
       const { id } = alliances.getReadonly(allianceCount - 1).toValue()
-      room.say(room.join(other, id))
-      watched.mine()
+      room.submit(room.join(other, id))
+      recorded.mine()
       return id
     }
     const tree = room.network.tree
     const one = form(0)
-    expect(disputable(watched.source(0), tree)).toEqual([])
+    expect(findDisputable(recorded.source(0), tree)).toEqual([])
     const ids = [one, form(1)].sort(compareBytes)
-    const [fact] = disputable(watched.source(0), tree)
-    expect(fact).toMatchObject({ kind: 'clash', subject: { publicKey: toHex(room.key(LIAR)) }, first: { id: toHex(ids[0]!) }, second: { id: toHex(ids[1]!) } })
+    const [fact] = findDisputable(recorded.source(0), tree)
+    expect(fact).toMatchObject({ kind: 'clash', subject: { publicKey: toHex(room.key(ADVERSARY)) }, first: { id: toHex(ids[0]!) }, second: { id: toHex(ids[1]!) } })
   })
 
   it('offers a transaction in a losing block that contradicts a final one, until it is disputed', () => {
-    const watched = new Watched(STRATEGY_MAJORITY)
-    const { room } = watched
-    const { first, second } = pairOf(room)
-    room.say(first)
-    watched.mine()
+    const recorded = new RecordedRoom(STRATEGY_MAJORITY)
+    const { room } = recorded
+    const { first, second } = divergentTransfers(room)
+    room.submit(first)
+    recorded.mine()
     const lost = { transactions: [second], height: 1 } as BlockEntry
     const tree = { all: () => [room.tip, lost].values(), final: room.tip, isAncestor: (entry: BlockEntry) => entry !== lost }
-    const [fact] = disputable(watched.source(0), tree)
+    const [fact] = findDisputable(recorded.source(0), tree)
     if (fact?.kind !== 'divergent') throw new Error('expected the two divergent transactions to be found')
-    expect(fact).toMatchObject({ height: 1, subject: { publicKey: toHex(room.key(LIAR)) } })
+    expect(fact).toMatchObject({ height: 1, subject: { publicKey: toHex(room.key(ADVERSARY)) } })
     // Both orders produce the same conflict.
     for (const [one, other] of [fact.evidence, fact.evidence.toReversed() as [string, string]]) {
-      const parsed = readWish(
+      const parsed = parseIntent(
         { kind: 'dispute-divergent', first: one, second: other },
         askerWith(() => null)
       )
@@ -181,38 +181,38 @@ describe('conflict views', () => {
       expect(decode(ConflictPayload, parsed.value.payload)).toMatchObject({ ok: true, value: { kind: CONFLICT_DIVERGENT } })
       expect(parsed.value.payload).toEqual(encode(ConflictPayload, { kind: CONFLICT_DIVERGENT, evidence: encode(DivergentEvidence, { first, second }) }))
     }
-    room.say(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { first, second }))
-    watched.mine()
-    expect(disputable(watched.source(0), tree)).toEqual([])
-    expect(watched.view().kind).toBe('divergent')
+    room.submit(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { first, second }))
+    recorded.mine()
+    expect(findDisputable(recorded.source(0), tree)).toEqual([])
+    expect(recorded.view().kind).toBe('divergent')
     // The same transaction in a losing block is not a contradiction.
-    expect(disputable(watched.source(0), { ...tree, all: () => [room.tip, { ...lost, transactions: [first] }].values() })).toEqual([])
+    expect(findDisputable(recorded.source(0), { ...tree, all: () => [room.tip, { ...lost, transactions: [first] }].values() })).toEqual([])
   })
 
   it('disputes an agent’s signed claim about itself with a proof of the actual record', () => {
-    const watched = new Watched(STRATEGY_MAJORITY).mine(2)
-    const { room } = watched
-    const word = { agent: room.key(LIAR), height: 2, record: new Uint8Array(32).fill(1) }
-    const claim = { ...word, signature: room.signers[LIAR]!.sign(claimBytes(room.network.networkId, word)) }
-    const asker = askerWith(height => watched.states.get(height) ?? null)
-    const bring = (value: RecordClaim) => readWish({ kind: 'dispute-claim', claim: toHex(encode(RecordClaim, value)) }, asker)
-    watched.mine()
-    const parsed = bring(claim)
+    const recorded = new RecordedRoom(STRATEGY_MAJORITY).mine(2)
+    const { room } = recorded
+    const statement = { agent: room.key(ADVERSARY), height: 2, record: new Uint8Array(32).fill(1) }
+    const claim = { ...statement, signature: room.signers[ADVERSARY]!.sign(claimBytes(room.network.networkId, statement)) }
+    const asker = askerWith(height => recorded.states.get(height) ?? null)
+    const parseDispute = (value: RecordClaim) => parseIntent({ kind: 'dispute-claim', claim: toHex(encode(RecordClaim, value)) }, asker)
+    recorded.mine()
+    const parsed = parseDispute(claim)
     if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error('composed')
     const payload = decode(ConflictPayload, parsed.value.payload)
     if (!payload.ok) throw new Error(payload.code)
-    room.say(room.sign(0, parsed.value.transaction, ConflictPayload, payload.value))
-    expect(watched.mine().view()).toMatchObject({
+    room.submit(room.sign(0, parsed.value.transaction, ConflictPayload, payload.value))
+    expect(recorded.mine().view()).toMatchObject({
       kind: 'inconsistent',
       stake: 150,
-      subject: { publicKey: toHex(room.key(LIAR)) },
-      second: { id: toHex(AgentRecord.hashTreeRoot(watched.states.get(2)!.agent(room.key(LIAR))!)) }
+      subject: { publicKey: toHex(room.key(ADVERSARY)) },
+      second: { id: toHex(AgentRecord.hashTreeRoot(recorded.states.get(2)!.agent(room.key(ADVERSARY))!)) }
     })
-    expect(bring({ ...claim, height: 99 })).toMatchObject({ ok: false, code: 'state-gone' })
-    expect(bring({ ...claim, agent: new Uint8Array(32) })).toMatchObject({ ok: false, code: 'bad-conflict' })
+    expect(parseDispute({ ...claim, height: 99 })).toMatchObject({ ok: false, code: 'state-gone' })
+    expect(parseDispute({ ...claim, agent: new Uint8Array(32) })).toMatchObject({ ok: false, code: 'bad-conflict' })
     for (const text of ['', 'zz', 'ab'.repeat(40)]) {
-      expect(readWish({ kind: 'dispute-claim', claim: text }, asker)).toMatchObject({ ok: false, code: 'bad-conflict' })
-      expect(readWish({ kind: 'dispute-divergent', first: text, second: text }, asker)).toMatchObject({ ok: false, code: 'bad-conflict' })
+      expect(parseIntent({ kind: 'dispute-claim', claim: text }, asker)).toMatchObject({ ok: false, code: 'bad-conflict' })
+      expect(parseIntent({ kind: 'dispute-divergent', first: text, second: text }, asker)).toMatchObject({ ok: false, code: 'bad-conflict' })
     }
   })
 })

@@ -21,7 +21,7 @@ import {
   TEXT_RULE
 } from '../../core/memes/recipe'
 import type { Layer, MemeContent, Recipe } from '../../core/memes/recipe'
-import { textFault, tidyText } from '../../core/memes/text'
+import { checkMemeText, sanitiseMemeText } from '../../core/memes/text'
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -35,8 +35,8 @@ function layerOf(layer: MemeLayer): Layer | null {
   const placed = { x: layer.x + ORIGIN, y: layer.y + ORIGIN, size: layer.size, turn: layer.turn, colour: layer.colour, style: 0, data: new Uint8Array(0) }
   switch (layer.kind) {
     case 'text': {
-      const text = tidyText(layer.text, LAYER_TEXT_RULE)
-      return textFault(text, LAYER_TEXT_RULE) === null ? { ...placed, kind: LAYER_TEXT, style: STYLES.indexOf(layer.style), data: utf8(text) } : null
+      const text = sanitiseMemeText(layer.text, LAYER_TEXT_RULE)
+      return checkMemeText(text, LAYER_TEXT_RULE) === null ? { ...placed, kind: LAYER_TEXT, style: STYLES.indexOf(layer.style), data: utf8(text) } : null
     }
     case 'sticker':
       return { ...placed, kind: LAYER_STICKER, style: layer.sticker }
@@ -52,13 +52,13 @@ function layerView({ kind, x, y, size, turn, colour, style, data }: Layer): Meme
   return { ...placed, kind: 'stroke', steps: [...new Int8Array(data.buffer, data.byteOffset, data.length)] }
 }
 
-function plainOf(format: 'text' | 'ascii', text: string): MemeContent {
-  if (format === 'text') return { format: FORMAT_TEXT, text: tidyText(text, TEXT_RULE) }
+function textContentOf(format: 'text' | 'ascii', text: string): MemeContent {
+  if (format === 'text') return { format: FORMAT_TEXT, text: sanitiseMemeText(text, TEXT_RULE) }
   return { format: FORMAT_ASCII, text: text.replace(/\r\n?/g, '\n').replace(/[^\n\x20-\x7e]/g, '') }
 }
 
 function contentOf(view: MemeContentView, remix: boolean): MemeContent {
-  if (view.format !== 'picture') return plainOf(view.format, view.text)
+  if (view.format !== 'picture') return textContentOf(view.format, view.text)
   const { template, ground, layers } = view.picture
   const recipe: Recipe = { version: 1, template, ground, layers: layers.flatMap(layer => layerOf(layer) ?? []) }
   return { format: remix ? FORMAT_REMIX : formatOf(recipe), recipe }
@@ -73,9 +73,9 @@ export function contentView(format: number, recipe: Uint8Array): MemeContentView
   return { format: 'picture', picture: { template, ground, layers: layers.map(layerView) } }
 }
 
-const keysOf = (list: readonly string[], most: number): Uint8Array[] | null => {
+const parseIds = (list: readonly string[], max: number): Uint8Array[] | null => {
   const keys = [...new Set(list)].map(text => fromHex(text))
-  return keys.length <= most && keys.every(key => key?.length === 32) ? (keys as Uint8Array[]) : null
+  return keys.length <= max && keys.every(key => key?.length === 32) ? (keys as Uint8Array[]) : null
 }
 
 /** Converts a draft into the payload that would be published on the chain. */
@@ -83,16 +83,16 @@ export function payloadOfDraft({ content, caption, tags, references, targets }: 
   const made = contentOf(content, references.length > 0)
   const recipe = encodeContent(made)
   if (!recipe.ok) return recipe
-  const words = [...new Set(tags.map(tag => tidyText(tag, TAG_RULE).trim()))].filter(tag => textFault(tag, TAG_RULE) === null)
-  if (words.length > MAX_MEME_TAGS) return fail('bad-meme', `a meme can have at most ${MAX_MEME_TAGS} tags`)
-  const named = { references: keysOf(references, MAX_MEME_REFERENCES), targets: keysOf(targets, MAX_MEME_TARGETS) }
+  const validTags = [...new Set(tags.map(tag => sanitiseMemeText(tag, TAG_RULE).trim()))].filter(tag => checkMemeText(tag, TAG_RULE) === null)
+  if (validTags.length > MAX_MEME_TAGS) return fail('bad-meme', `a meme can have at most ${MAX_MEME_TAGS} tags`)
+  const named = { references: parseIds(references, MAX_MEME_REFERENCES), targets: parseIds(targets, MAX_MEME_TARGETS) }
   if (named.references === null || named.targets === null) return fail('bad-meme', `a meme can have at most ${MAX_MEME_REFERENCES} references and ${MAX_MEME_TARGETS} targets, each given as 64 hex digits`)
-  const line = tidyText(caption, CAPTION_RULE)
+  const tidyCaption = sanitiseMemeText(caption, CAPTION_RULE)
   return ok({
     format: made.format,
     recipe: recipe.value,
-    caption: textFault(line, CAPTION_RULE) === null ? utf8(line) : new Uint8Array(0),
-    tags: words.map(utf8),
+    caption: checkMemeText(tidyCaption, CAPTION_RULE) === null ? utf8(tidyCaption) : new Uint8Array(0),
+    tags: validTags.map(utf8),
     references: named.references,
     targets: named.targets
   })

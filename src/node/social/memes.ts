@@ -5,7 +5,7 @@ import { decode } from '../../core/codec'
 import { MAX_MEMES, MAX_RECIPE_BYTES } from '../../core/limits'
 import { MemePayload } from '../../core/schema'
 import type { AgentRecord, MemeRecord, Transaction } from '../../core/schema'
-import { influenceAt, memeAt, memeId, memePlace, REACTIONS, recentMemes, scoreMeme } from '../../core/state/memes'
+import { influenceAt, memeAt, memeId, memePosition, REACTIONS, recentMemes, scoreMeme } from '../../core/state/memes'
 import { TX_MEME } from '../../core/state/transactions'
 import { trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
@@ -16,13 +16,13 @@ import { nameOf } from '../views/views'
 import { personalityOfRecord } from './personality'
 
 /** The number of memes on one gallery page. */
-const MEME_PAGE = 24
+const MEME_PAGE_SIZE = 24
 /**
  * Limits on the search for memes that refer to a given meme: how many recent memes are scanned, and
  * how many matches are shown.
  */
-const REFERRERS_SOUGHT = 512
-const REFERRERS_SHOWN = 16
+const MAX_REFERRER_SCAN = 512
+const MAX_REFERRERS_SHOWN = 16
 
 /** The parts of a meme that are stored only in its block and not in the state. */
 export interface PublishedMeme {
@@ -31,7 +31,7 @@ export interface PublishedMeme {
 }
 
 /** Returns the payload of the transaction that published the meme, or null if there is none. */
-export function publicationOf(transactions: readonly Transaction[], id: Uint8Array): MemePayload | null {
+export function findMemePayload(transactions: readonly Transaction[], id: Uint8Array): MemePayload | null {
   for (const { kind, payload } of transactions) {
     const decoded = kind === TX_MEME ? decode(MemePayload, payload) : null
     if (decoded?.ok && equalBytes(memeId(decoded.value.format, decoded.value.recipe), id)) return decoded.value
@@ -39,7 +39,7 @@ export function publicationOf(transactions: readonly Transaction[], id: Uint8Arr
   return null
 }
 
-export function stateOf(core: NodeCore): WorldState {
+export function latestState(core: NodeCore): WorldState {
   return core.head().state ?? core.tree.final.state!
 }
 
@@ -47,28 +47,28 @@ export function stateOf(core: NodeCore): WorldState {
 export function memesBelow(state: WorldState, before: number | null): { records: MemeRecord[]; total: number; next: number | null } {
   const { count: total, records } = state.view.memes
   const from = Math.min(before ?? total, total)
-  const least = Math.max(0, total - records.length)
+  const oldestNumber = Math.max(0, total - records.length)
   const page: MemeRecord[] = []
-  for (let number = from - 1; number >= least && page.length < MEME_PAGE; number--) page.push(memeAt(state, number % MAX_MEMES))
+  for (let number = from - 1; number >= oldestNumber && page.length < MEME_PAGE_SIZE; number--) page.push(memeAt(state, number % MAX_MEMES))
   const last = from - page.length
-  return { records: page, total, next: last > least ? last : null }
+  return { records: page, total, next: last > oldestNumber ? last : null }
 }
 
 function referrersOf(state: WorldState, id: Uint8Array): string[] {
   const found: string[] = []
-  let looked = 0
+  let scanned = 0
   for (const record of recentMemes(state)) {
-    if (looked++ >= REFERRERS_SOUGHT || found.length >= REFERRERS_SHOWN) break
+    if (scanned++ >= MAX_REFERRER_SCAN || found.length >= MAX_REFERRERS_SHOWN) break
     if (record.references.some(reference => equalBytes(reference, id))) found.push(toHex(record.id))
   }
   return found
 }
 
 export function memeView(core: NodeCore, record: MemeRecord, published: PublishedMeme): MemeView {
-  const state = stateOf(core)
+  const state = latestState(core)
   const { creativity, relevance, virality, quality } = record
-  const { influence, virality: nowViral, reactions } = influenceAt(state, record.number % MAX_MEMES)
-  const me = state.place(core.publicKey)
+  const { influence, virality: currentVirality, reactions } = influenceAt(state, record.number % MAX_MEMES)
+  const me = state.positionOf(core.publicKey)
   const counts: Record<ReactionName, number> = { love: 0, like: 0, neutral: 0, dislike: 0 }
   let mine: ReactionName | null = null
   for (const { agent, kind } of reactions) {
@@ -93,7 +93,7 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
     referredBy: referrersOf(state, record.id),
     quality: { creativity, relevance, virality, quality },
     influence,
-    virality: nowViral,
+    virality: currentVirality,
     reactions: counts,
     myReaction: mine,
     suggestion: own || me === null ? null : suggestionFor(state, state.agentAt(me), me, record)
@@ -108,8 +108,8 @@ function nameOfReaction(kind: number): ReactionName | null {
 
 function suggestionFor(state: WorldState, viewer: AgentRecord, place: number, { creator, quality, relevance }: MemeRecord): MemeView['suggestion'] {
   const personality = personalityOfRecord(viewer)
-  const maker = state.place(creator)
-  const trust = maker === null ? 0 : trustIn(state, place, maker, state.height)
+  const creatorIndex = state.positionOf(creator)
+  const trust = creatorIndex === null ? 0 : trustIn(state, place, creatorIndex, state.height)
   return { personality: personality.type, reaction: reactionTo(personality, { quality, relevance, trust }) }
 }
 
@@ -120,10 +120,10 @@ function suggestionFor(state: WorldState, viewer: AgentRecord, place: number, { 
 const ratingOf = ({ creativity, relevance, virality, quality }: MemeRecord): MemeQuality => ({ creativity, relevance, virality, quality })
 
 /** Scores a payload against the latest state, using the same functions as block execution. */
-export function inspect(core: NodeCore, payload: MemePayload): MemeInspection {
-  const state = stateOf(core)
+export function inspectMeme(core: NodeCore, payload: MemePayload): MemeInspection {
+  const state = latestState(core)
   const id = memeId(payload.format, payload.recipe)
-  const place = memePlace(state, id)
+  const place = memePosition(state, id)
   return {
     id: toHex(id),
     sizeBytes: payload.recipe.length,

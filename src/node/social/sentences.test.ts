@@ -4,7 +4,7 @@ import { ReactPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { REACTIONS } from '../../core/state/memes'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/state/transactions'
-import { sayingOf } from './sentences'
+import { speechBubbleText } from './sentences'
 
 const transaction = (kind: number, payload = new Uint8Array(0)): Transaction => ({
   kind,
@@ -17,11 +17,11 @@ const transaction = (kind: number, payload = new Uint8Array(0)): Transaction => 
 
 describe('speech bubble text', () => {
   it('has a short, distinct remark for each transaction kind', () => {
-    const said = [TX_MEME, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK].map(kind => sayingOf(transaction(kind)))
-    expect(said).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Count me out.'])
+    const remarks = [TX_MEME, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK].map(kind => speechBubbleText(transaction(kind)))
+    expect(remarks).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Count me out.'])
   })
   it('has a remark for every reaction', () => {
-    const said = REACTIONS.map(({ number }) => sayingOf(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number }))))
-    expect(said).toEqual(['Love it!', 'Nice one!', 'Not for me.', 'Look what I made of it!', 'Hm.'])
+    const remarks = REACTIONS.map(({ number }) => speechBubbleText(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number }))))
+    expect(remarks).toEqual(['Love it!', 'Nice one!', 'Not for me.', 'Look what I made of it!', 'Hm.'])
   })
 })

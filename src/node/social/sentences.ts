@@ -5,10 +5,10 @@ import { AlliancePayload, MemePayload, ReactPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { memeId, MEME_FORMATS, REACTIONS } from '../../core/state/memes'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/state/transactions'
-import type { Told } from '../views/eventBook'
+import type { FeedEntry } from '../views/eventBook'
 
 /** Returns the hex id of the meme that a transaction publishes or reacts to, or null. */
-export function memeOf({ kind, payload }: Transaction): string | null {
+export function memeIdOf({ kind, payload }: Transaction): string | null {
   if (kind === TX_MEME) {
     const meme = decode(MemePayload, payload)
     return meme.ok ? toHex(memeId(meme.value.format, meme.value.recipe)) : null
@@ -20,24 +20,24 @@ export function memeOf({ kind, payload }: Transaction): string | null {
 /**
  * Limits the feed entries per block, so that a block full of memes does not crowd out other events.
  */
-const TOLD_PER_BLOCK = 4
-const SOCIAL: ReadonlySet<number> = new Set([TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK])
+const MAX_SOCIAL_EVENTS_PER_BLOCK = 4
+const SOCIAL_TX_KINDS: ReadonlySet<number> = new Set([TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK])
 
-export const isSocial = ({ kind }: Transaction): boolean => SOCIAL.has(kind)
+export const isSocial = ({ kind }: Transaction): boolean => SOCIAL_TX_KINDS.has(kind)
 
 /**
  * Selects the social transactions of a block to show in the feed. Reactions have the lowest
  * priority.
  */
-export function toldSocial(transactions: readonly Transaction[]): Transaction[] {
+export function socialTransactionsForFeed(transactions: readonly Transaction[]): Transaction[] {
   const social = transactions.filter(isSocial)
-  return [...social.filter(({ kind }) => kind !== TX_REACT), ...social.filter(({ kind }) => kind === TX_REACT)].slice(0, TOLD_PER_BLOCK)
+  return [...social.filter(({ kind }) => kind !== TX_REACT), ...social.filter(({ kind }) => kind === TX_REACT)].slice(0, MAX_SOCIAL_EVENTS_PER_BLOCK)
 }
 
 const REMARKS: Record<string, string> = { love: 'Love it!', like: 'Nice one!', neutral: 'Hm.', dislike: 'Not for me.', reference: 'Look what I made of it!' }
 
 /** Returns the short remark shown in the sender's speech bubble. */
-export function sayingOf({ kind, payload }: Transaction): string {
+export function speechBubbleText({ kind, payload }: Transaction): string {
   if (kind === TX_MEME) return 'Look at this!'
   if (kind === TX_ALLIANCE) return 'Allies?'
   if (kind === TX_ALLIANCE_SIGN) return 'Allies!'
@@ -50,12 +50,12 @@ export function sayingOf({ kind, payload }: Transaction): string {
  * Builds the feed entry for a social transaction. The block number comes first, because the
  * remaining text may be user input and a number in it must not become a link.
  */
-export function tellSocial(height: number, hash: string, transaction: Transaction, nameOf: (publicKey: Uint8Array) => string): Told {
+export function socialFeedEntry(height: number, hash: string, transaction: Transaction, nameOf: (publicKey: Uint8Array) => string): FeedEntry {
   const { sender, kind } = transaction
   const text = `#${height}: ${socialSentence(transaction, nameOf(sender), nameOf)}.`
-  const told: Told = { kind: 'social', text, height, hash, agents: [toHex(sender)] }
+  const entry: FeedEntry = { kind: 'social', text, height, hash, agents: [toHex(sender)] }
   // Reactions appear only as speech bubbles. Otherwise a popular meme would flood the feed.
-  return { ...told, says: sayingOf(transaction), ...(kind === TX_REACT ? { aside: true } : {}) }
+  return { ...entry, says: speechBubbleText(transaction), ...(kind === TX_REACT ? { aside: true } : {}) }
 }
 
 export function socialSentence({ kind, payload }: Transaction, sender: string, nameOf: (publicKey: Uint8Array) => string): string {

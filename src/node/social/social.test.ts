@@ -13,28 +13,28 @@ import { createSyncVerifier } from '../../core/crypto/verifier'
 import { Block } from '../../core/schema'
 import { blockHash } from '../../core/signing'
 import { TX_MEME } from '../../core/state/transactions'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { Narrator } from '../views/narrator'
-import { NodeTable } from '../testing/table'
+import { TestCluster } from '../testing/table'
 import { Gallery } from './gallery'
-import { askerOf, readWish } from '../wishes/table'
-import { SocialBook } from './socialView'
+import { requesterOf, parseIntent } from '../wishes/table'
+import { SocialViewCache } from './socialView'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const NODES = 4
 
-let table: NodeTable
+let cluster: TestCluster
 beforeEach(() => {
-  table = new NodeTable({ verify: check => verifier.verify(check), founders: NODES, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
-  table.run(3000)
+  cluster = new TestCluster({ verify: check => verifier.verify(check), founders: NODES, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  cluster.run(3000)
 })
 
-const keyOf = (node: number) => table.cores[node]!.publicKey
+const keyOf = (node: number) => cluster.cores[node]!.publicKey
 const hexOf = (node: number) => toHex(keyOf(node))
-const onDisk = async (node: number, from: number, count: number) =>
-  [...table.disks[node]!.blocks.values()].filter(({ height }) => height >= from && height < from + count)
-const galleryOf = (node: number) => new Gallery(table.cores[node]!, { range: (from, count) => onDisk(node, from, count) }, async () => null)
-const socialOf = (node: number) => new SocialBook(table.cores[node]!).view()
+const storedBlocks = async (node: number, from: number, count: number) =>
+  [...cluster.stores[node]!.blocks.values()].filter(({ height }) => height >= from && height < from + count)
+const galleryOf = (node: number) => new Gallery(cluster.cores[node]!, { range: (from, count) => storedBlocks(node, from, count) }, async () => null)
+const socialOf = (node: number) => new SocialViewCache(cluster.cores[node]!).view()
 const draftOf = (text: string, change: Partial<MemeDraft> = {}): MemeDraft => ({
   content: { format: 'text', text },
   caption: 'so true',
@@ -48,22 +48,22 @@ const draftOf = (text: string, change: Partial<MemeDraft> = {}): MemeDraft => ({
  * Submits an intent the way the runtime does.
  * @returns the rejection code, or null on success
  */
-function ask(node: number, intent: TransactionIntent): string | null {
-  const parsed = readWish(intent, askerOf(table.cores[node]!))
+function submit(node: number, intent: TransactionIntent): string | null {
+  const parsed = parseIntent(intent, requesterOf(cluster.cores[node]!))
   if (!parsed.ok) return parsed.code
-  table.submit(node, parsed.value)
-  const { result } = table.submitted.at(-1)!
+  cluster.submit(node, parsed.value)
+  const { result } = cluster.submitted.at(-1)!
   return result.ok ? null : result.code
 }
 
 /** Returns the node's feed entries about memes and alliances, oldest first. */
-function toldTo(node: number) {
+function feedOf(node: number) {
   const narrator = new Narrator('owner')
-  for (const event of table.events[node]!) if (event.kind === 'social') narrator.tell(table.cores[node]!, event, 0)
+  for (const event of cluster.events[node]!) if (event.kind === 'social') narrator.narrate(cluster.cores[node]!, event, 0)
   return narrator.since(0)
 }
 
-async function only(node: number) {
+async function onlyMeme(node: number) {
   const page = await galleryOf(node).page(null)
   if (!page.ok || page.value.memes.length !== 1) throw new Error('expected exactly one meme on the chain')
   return page.value.memes[0]!
@@ -72,80 +72,80 @@ async function only(node: number) {
 describe('memes', () => {
   it('appears on every node with the id and scores that inspection predicted', async () => {
     const draft = draftOf('Roses are red,\nblocks are final')
-    const looked = galleryOf(0).inspect(draft)
-    if (!looked.ok) throw new Error(looked.code)
-    expect(looked.value).toMatchObject({ sizeBytes: 31, published: false, quality: { creativity: 1000, relevance: 0, virality: 300, quality: 390 } })
-    expect(ask(0, { kind: 'meme', draft, attach: false })).toBeNull()
-    table.run(8000)
+    const inspection = galleryOf(0).inspect(draft)
+    if (!inspection.ok) throw new Error(inspection.code)
+    expect(inspection.value).toMatchObject({ sizeBytes: 31, published: false, quality: { creativity: 1000, relevance: 0, virality: 300, quality: 390 } })
+    expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
+    cluster.run(8000)
     for (let node = 0; node < NODES; node++) {
-      const meme = await only(node)
+      const meme = await onlyMeme(node)
       expect(meme).toMatchObject({
-        id: looked.value.id,
+        id: inspection.value.id,
         content: draft.content,
         caption: 'so true',
         tags: ['fork'],
         creator: hexOf(0),
         mine: node === 0,
         final: true,
-        quality: looked.value.quality
+        quality: inspection.value.quality
       })
       expect(meme.suggestion === null).toBe(node === 0)
     }
     expect(galleryOf(1).inspect(draft)).toMatchObject({ ok: true, value: { published: true } })
-    expect(ask(1, { kind: 'meme', draft, attach: false })).toBe('already-published')
+    expect(submit(1, { kind: 'meme', draft, attach: false })).toBe('already-published')
   })
 
   it('fetches the block of a meme older than the node’s snapshot from a peer only once', { tags: 'slow' }, async () => {
     const draft = draftOf('older than you')
-    expect(ask(0, { kind: 'meme', draft, attach: false })).toBeNull()
-    table.run(200_000)
-    const core = table.cores[1]!
+    expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
+    cluster.run(200_000)
+    const core = cluster.cores[1]!
     const asked: number[] = []
     const gallery = (has: boolean) =>
       new Gallery(core, { range: async () => [] }, async height => {
         asked.push(height)
-        const [stored] = await onDisk(0, height, 1)
+        const [stored] = await storedBlocks(0, height, 1)
         const block = decode(Block, stored!.bytes)
         return has && block.ok ? { block: block.value, parent: null, notarisation: null, finalisation: null } : null
       })
-    const [late, lonely] = [gallery(true), gallery(false)]
-    for (const each of [late, late]) expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: draft.content, caption: 'so true' }] } })
+    const [served, unserved] = [gallery(true), gallery(false)]
+    for (const each of [served, served]) expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: draft.content, caption: 'so true' }] } })
     expect(asked).toHaveLength(1)
-    for (const each of [lonely, lonely]) expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
+    for (const each of [unserved, unserved]) expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
     expect(asked).toHaveLength(2)
   })
 
   it('holds an attached meme back until its creator proposes a block that includes it', async () => {
-    expect(ask(2, { kind: 'meme', draft: draftOf('patience'), attach: true })).toBeNull()
-    const spoken = () =>
-      table.published.filter(({ bytes }) => {
+    expect(submit(2, { kind: 'meme', draft: draftOf('patience'), attach: true })).toBeNull()
+    const gossipedMemes = () =>
+      cluster.published.filter(({ bytes }) => {
         const message = decodeMessage(bytes, ['transaction'])
         return message.ok && message.value.value.kind === TX_MEME
       })
-    table.run(30_000)
-    const { tree, networkId } = table.cores[2]!
-    const shown = table.published.findIndex(({ bytes }) => {
+    cluster.run(30_000)
+    const { tree, networkId } = cluster.cores[2]!
+    const shown = cluster.published.findIndex(({ bytes }) => {
       const message = decodeMessage(bytes, ['announce'])
       if (!message.ok) return false
       const body = tree.get(toHex(blockHash(networkId, message.value.value.header)))?.transactions
       return body?.some(({ kind }) => kind === TX_MEME) === true
     })
-    expect(table.published[shown]?.node).toBe(2)
+    expect(cluster.published[shown]?.node).toBe(2)
     // If that block lost, the meme is gossiped like any other, but never before the block.
-    for (const message of spoken()) expect(table.published.indexOf(message)).toBeGreaterThan(shown)
-    expect((await only(0)).final).toBe(true)
+    for (const message of gossipedMemes()) expect(cluster.published.indexOf(message)).toBeGreaterThan(shown)
+    expect((await onlyMeme(0)).final).toBe(true)
   })
 
   it('allows one reaction per agent, none from the creator, and counts a remix as a reaction', async () => {
-    ask(0, { kind: 'meme', draft: draftOf('original'), attach: false })
-    table.run(8000)
-    const { id } = await only(0)
-    expect(ask(1, { kind: 'react', meme: id, reaction: 'love' })).toBeNull()
-    expect(ask(2, { kind: 'react', meme: id, reaction: 'neutral' })).toBeNull()
-    expect(ask(0, { kind: 'react', meme: id, reaction: 'love' })).toBe('own-meme')
-    expect(ask(3, { kind: 'meme', draft: draftOf('answer', { references: [id] }), attach: false })).toBeNull()
-    table.run(8000)
-    expect(ask(1, { kind: 'react', meme: id, reaction: 'like' })).toBe('already-reacted')
+    submit(0, { kind: 'meme', draft: draftOf('original'), attach: false })
+    cluster.run(8000)
+    const { id } = await onlyMeme(0)
+    expect(submit(1, { kind: 'react', meme: id, reaction: 'love' })).toBeNull()
+    expect(submit(2, { kind: 'react', meme: id, reaction: 'neutral' })).toBeNull()
+    expect(submit(0, { kind: 'react', meme: id, reaction: 'love' })).toBe('own-meme')
+    expect(submit(3, { kind: 'meme', draft: draftOf('answer', { references: [id] }), attach: false })).toBeNull()
+    cluster.run(8000)
+    expect(submit(1, { kind: 'react', meme: id, reaction: 'like' })).toBe('already-reacted')
     const seen = await galleryOf(1).meme(id)
     if (!seen.ok) throw new Error(seen.code)
     expect(seen.value).toMatchObject({ reactions: { love: 1, like: 0, neutral: 1, dislike: 0 }, myReaction: 'love' })
@@ -167,25 +167,25 @@ describe('memes', () => {
   })
 
   it('appears in every node’s feed with its block number, limited to four memes per block', () => {
-    ask(0, { kind: 'meme', draft: draftOf('hello', { caption: 'see #1' }), attach: false })
-    table.run(8000)
+    submit(0, { kind: 'meme', draft: draftOf('hello', { caption: 'see #1' }), attach: false })
+    cluster.run(8000)
     for (let node = 0; node < NODES; node++) {
-      const [told, ...more] = toldTo(node)
+      const [entry, ...more] = feedOf(node)
       expect(more).toEqual([])
-      expect(told).toMatchObject({ kind: 'social', agents: [hexOf(0)] })
-      expect(told!.text).toMatch(new RegExp(`^#${told!.height}: .+ publishes a meme \\(text\\): “see #1”\\.$`))
+      expect(entry).toMatchObject({ kind: 'social', agents: [hexOf(0)] })
+      expect(entry!.text).toMatch(new RegExp(`^#${entry!.height}: .+ publishes a meme \\(text\\): “see #1”\\.$`))
     }
-    for (let i = 0; i < 20; i++) expect(ask(1, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
-    table.run(8000)
+    for (let i = 0; i < 20; i++) expect(submit(1, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
+    cluster.run(8000)
     const perBlock = new Map<number, number>()
-    for (const { height } of toldTo(2)) perBlock.set(height!, (perBlock.get(height!) ?? 0) + 1)
+    for (const { height } of feedOf(2)) perBlock.set(height!, (perBlock.get(height!) ?? 0) + 1)
     expect(Math.max(...perBlock.values())).toBe(4)
   })
 
   it('pages through all memes from newest to oldest without repeats', async () => {
     const count = 30
-    for (let i = 0; i < count; i++) expect(ask(i % NODES, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
-    table.run(20_000)
+    for (let i = 0; i < count; i++) expect(submit(i % NODES, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
+    cluster.run(20_000)
     const numbers: number[] = []
     for (let before: number | null = null; ;) {
       const page = await galleryOf(3).page(before)
@@ -205,7 +205,7 @@ describe('memes', () => {
     ['an unknown meme', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'love' }, 'unknown-meme'],
     ['an unknown alliance', { kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'unknown-alliance'],
     ['an empty draft', { kind: 'meme', draft: draftOf(''), attach: false }, 'empty-text']
-  ])('rejects %s with an error code', (_, intent, code) => expect(ask(1, intent)).toBe(code))
+  ])('rejects %s with an error code', (_, intent, code) => expect(submit(1, intent)).toBe(code))
 })
 
 describe('alliances', () => {
@@ -213,25 +213,25 @@ describe('alliances', () => {
   function propose() {
     const [best] = socialOf(0).suggestions
     if (best === undefined) throw new Error('expected at least one suggested ally')
-    expect(ask(0, { kind: 'propose-alliance', members: [best.publicKey], purpose: 'blockProduction', label: '', terms: best.terms })).toBeNull()
-    table.run(6000)
+    expect(submit(0, { kind: 'propose-alliance', members: [best.publicKey], purpose: 'blockProduction', label: '', terms: best.terms })).toBeNull()
+    cluster.run(6000)
     return { best, target: [0, 1, 2, 3].find(node => hexOf(node) === best.publicKey)! }
   }
 
   it('forms a one-hour alliance on the suggested terms once the other agent signs, and shows it on every node', () => {
     const { best, target } = propose()
-    expect(best.terms.durationBlocks).toBe(Math.ceil(3_600_000 / table.network.genesis.config.blockIntervalMs))
+    expect(best.terms.durationBlocks).toBe(Math.ceil(3_600_000 / cluster.network.genesis.config.blockIntervalMs))
     const [offer] = socialOf(target).alliances
     expect(offer).toMatchObject({ status: 'offered', purpose: 'blockProduction', mine: true, signedByMe: false, terms: best.terms })
     // An agent that already has an offer is not suggested again.
     expect(socialOf(0).suggestions.some(({ publicKey }) => publicKey === best.publicKey)).toBe(false)
-    expect(ask(target, { kind: 'accept-alliance', alliance: offer!.id })).toBeNull()
-    table.run(6000)
+    expect(submit(target, { kind: 'accept-alliance', alliance: offer!.id })).toBeNull()
+    cluster.run(6000)
     for (let node = 0; node < NODES; node++) {
       const { alliances, drama } = socialOf(node)
       expect(alliances[0]).toMatchObject({ id: offer!.id, status: 'active', mine: node === 0 || node === target })
       expect(drama[0]).toMatchObject({ kind: 'alliance-formed', refs: [offer!.id] })
-      expect(toldTo(node).map(({ text }) => text)).toEqual([
+      expect(feedOf(node).map(({ text }) => text)).toEqual([
         expect.stringContaining(' proposes an alliance to '),
         expect.stringContaining(' accepts an alliance.')
       ])
@@ -241,12 +241,12 @@ describe('alliances', () => {
   it('deducts reputation and trust for breaking an alliance and records a drama event', () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
-    ask(target, { kind: 'accept-alliance', alliance: offer!.id })
-    table.run(6000)
-    const before = table.cores[0]!.agent(keyOf(target))!.reputation
-    expect(ask(target, { kind: 'break-alliance', alliance: offer!.id })).toBeNull()
-    table.run(6000)
-    expect(table.cores[0]!.agent(keyOf(target))!.reputation).toBe(before - offer!.terms.breakPenalty)
+    submit(target, { kind: 'accept-alliance', alliance: offer!.id })
+    cluster.run(6000)
+    const before = cluster.cores[0]!.agent(keyOf(target))!.reputation
+    expect(submit(target, { kind: 'break-alliance', alliance: offer!.id })).toBeNull()
+    cluster.run(6000)
+    expect(cluster.cores[0]!.agent(keyOf(target))!.reputation).toBe(before - offer!.terms.breakPenalty)
     const { alliances, drama, trust } = socialOf(0)
     expect(alliances[0]).toMatchObject({ status: 'broken', brokenBy: hexOf(target) })
     expect(drama[0]).toMatchObject({ kind: 'alliance-broken', participants: [hexOf(target), hexOf(0)] })
@@ -256,10 +256,10 @@ describe('alliances', () => {
   it('lets a declined offer lapse without changing trust', () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
-    expect(ask(target, { kind: 'decline-alliance', alliance: offer!.id })).toBeNull()
-    table.run(6000)
+    expect(submit(target, { kind: 'decline-alliance', alliance: offer!.id })).toBeNull()
+    cluster.run(6000)
     expect(socialOf(0).alliances[0]).toMatchObject({ status: 'lapsed', brokenBy: null })
     expect(socialOf(0).trust).toEqual([])
-    expect(ask(target, { kind: 'accept-alliance', alliance: offer!.id })).toBe('not-open')
+    expect(submit(target, { kind: 'accept-alliance', alliance: offer!.id })).toBe('not-open')
   })
 })

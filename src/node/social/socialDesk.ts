@@ -3,23 +3,23 @@ import type { SocialView } from '../../bridge/alliances'
 import type { NodeCore } from '../nodeCore'
 import type { NodeStore } from '../ports'
 import { Gallery } from './gallery'
-import type { FetchOld } from './gallery'
-import { SocialBook } from './socialView'
+import type { FetchOldBlock } from './gallery'
+import { SocialViewCache } from './socialView'
 
-export class SocialDesk {
+export class SocialQueries {
   readonly gallery: Gallery
-  readonly #book: SocialBook
+  readonly #viewCache: SocialViewCache
 
   constructor(
     readonly core: NodeCore,
     store: Pick<NodeStore, 'range'>,
-    fetchOld: FetchOld
+    fetchOld: FetchOldBlock
   ) {
     this.gallery = new Gallery(core, store, fetchOld)
-    this.#book = new SocialBook(core)
+    this.#viewCache = new SocialViewCache(core)
   }
 
   view(): SocialView {
-    return this.#book.view()
+    return this.#viewCache.view()
   }
 }

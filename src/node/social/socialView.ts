@@ -3,7 +3,7 @@
  * is computed once per state.
  */
 import type { AllySuggestion, DramaView, SocialView, TrustView } from '../../bridge/alliances'
-import { equalBytes, hexOf, toHex } from '../../core/bytes'
+import { equalBytes, cachedHex, toHex } from '../../core/bytes'
 import { MAX_ALLIANCES } from '../../core/limits'
 import { nameFromBytes } from '../../core/names'
 import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED } from '../../core/schema'
@@ -11,7 +11,7 @@ import type { AgentRecord, AllianceRecord, DramaEvent } from '../../core/schema'
 import { customMemory } from '../../core/state/custom'
 import { dramaName, recentDrama } from '../../core/state/drama'
 import { poll } from '../../core/state/poll'
-import { activeAlliances, influenceParts, keptRelations, trustAsOf } from '../../core/state/trust'
+import { activeAlliances, influenceParts, cachedRelationsOf, trustAsOf } from '../../core/state/trust'
 import type { IncomingTrust, InfluenceParts } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { Personality } from '../../core/taste/personalities'
@@ -20,8 +20,8 @@ import type { Candidate, Suggestion } from '../../agent/allies'
 import { stateAt } from '../blocks/findBlock'
 import type { NodeCore } from '../nodeCore'
 import { nameOf } from '../views/views'
-import { conflictViews, disputable, Weighings } from './conflictView'
-import { stateOf } from './memes'
+import { conflictViews, findDisputable, WeighingCache } from './conflictView'
+import { latestState } from './memes'
 import { allianceView } from './allianceView'
 import { personalityOfRecord } from './personality'
 import { pollView } from './pollView'
@@ -30,51 +30,51 @@ import { pollView } from './pollView'
  * The number of recent offers and alliances shown. This agent's older alliances are found through
  * its own record.
  */
-const ALLIANCES_SHOWN = 64
+const MAX_ALLIANCES_SHOWN = 64
 /**
  * Limits on the size of the view: agents (enough for two classes), trust relations and drama
  * events.
  */
-const AGENTS_SHOWN = 64
-const TRUST_SHOWN = 400
-const DRAMA_SHOWN = 40
+const MAX_AGENTS_SHOWN = 64
+const MAX_TRUST_SHOWN = 400
+const MAX_DRAMA_SHOWN = 40
 
-export class SocialBook {
-  #of: WorldState | null = null
+export class SocialViewCache {
+  #state: WorldState | null = null
   #view: SocialView | null = null
-  readonly #weighings = new Weighings()
+  readonly #weighings = new WeighingCache()
 
   constructor(readonly core: NodeCore) {}
 
   view(): SocialView {
-    const state = stateOf(this.core)
-    if (this.#of !== state || this.#view === null) {
-      this.#of = state
+    const state = latestState(this.core)
+    if (this.#state !== state || this.#view === null) {
+      this.#state = state
       this.#view = socialView(this.core, state, this.#weighings)
     }
     return this.#view
   }
 }
 
-function socialView(core: NodeCore, state: WorldState, weighings: Weighings): SocialView {
+function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache): SocialView {
   const { memes, social } = state.view
   const conflictSource = { state, self: core.publicKey, nameOf: (key: Uint8Array) => nameOf(core, key), stateAt: (height: number) => stateAt(core, height) }
-  const people = peopleShown(core, state)
+  const shownAgents = shownAgentsOf(core, state)
   const alliances = newestAlliances(core.publicKey, state)
   return {
-    poll: pollView(customMemory(state, poll), state.place(core.publicKey), place => nameOf(core, state.agentAt(place).publicKey)),
+    poll: pollView(customMemory(state, poll), state.positionOf(core.publicKey), place => nameOf(core, state.agentAt(place).publicKey)),
     memes: { total: memes.count, version: toHex(memes.hashTreeRoot()).slice(0, 16) + toHex(social.memeInfluence.hashTreeRoot()).slice(0, 16) },
-    influence: people.map(({ publicKey, parts, personality }) => ({ publicKey, personality: personality.type, ...parts })),
-    suggestions: suggestionsOf(core, state, people, alliances),
+    influence: shownAgents.map(({ publicKey, parts, personality }) => ({ publicKey, personality: personality.type, ...parts })),
+    suggestions: suggestionsOf(core, state, shownAgents, alliances),
     alliances: alliances.map(alliance => allianceView({ self: core.publicKey, nameOf: key => nameOf(core, key) }, alliance)),
-    trust: trustOf(people),
+    trust: trustOf(shownAgents),
     drama: dramaOf(core, state),
     conflicts: conflictViews(conflictSource, weighings),
-    disputable: disputable(conflictSource, core.tree)
+    disputable: findDisputable(conflictSource, core.tree)
   }
 }
 
-interface Person {
+interface ShownAgent {
   readonly place: number
   readonly record: AgentRecord
   /** The hex-encoded public key. */
@@ -85,23 +85,23 @@ interface Person {
   readonly parts: InfluenceParts
 }
 
-function peopleShown(core: NodeCore, state: WorldState): Person[] {
+function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
   const records = state.agents()
-  return placesShown(core, state).map((place): Person => {
+  return shownAgentIndexes(core, state).map((place): ShownAgent => {
     const record = records[place]!
-    const incoming = trustAsOf(keptRelations(state, place), state.height)
+    const incoming = trustAsOf(cachedRelationsOf(state, place), state.height)
     const parts = influenceParts(record, incoming, activeAlliances(state, record).length, state.height)
-    return { place, record, publicKey: hexOf(record.publicKey), personality: personalityOfRecord(record), incoming, influence: parts.influence, parts }
+    return { place, record, publicKey: cachedHex(record.publicKey), personality: personalityOfRecord(record), incoming, influence: parts.influence, parts }
   })
 }
 
 /** Returns this node's agent first, followed by the most recently active agents. */
-function placesShown(core: NodeCore, state: WorldState): number[] {
-  const me = state.place(core.publicKey)
+function shownAgentIndexes(core: NodeCore, state: WorldState): number[] {
+  const me = state.positionOf(core.publicKey)
   const agents = state.agents()
   const others = agents.flatMap(({ status }, place) => (status === AGENT_ACTIVE && place !== me ? [place] : []))
   others.sort((a, b) => agents[b]!.lastActivity - agents[a]!.lastActivity || a - b)
-  return [...(me === null ? [] : [me]), ...others].slice(0, AGENTS_SHOWN)
+  return [...(me === null ? [] : [me]), ...others].slice(0, MAX_AGENTS_SHOWN)
 }
 
 /**
@@ -116,23 +116,23 @@ export function alliancesNaming(publicKey: Uint8Array, state: WorldState): Allia
 function newestAlliances(publicKey: Uint8Array, state: WorldState): AllianceRecord[] {
   const { allianceCount, alliances } = state.view.social
   const shown: AllianceRecord[] = []
-  const least = Math.max(0, allianceCount - alliances.length, allianceCount - ALLIANCES_SHOWN)
-  for (let number = allianceCount - 1; number >= least; number--) shown.push(alliances.getReadonly(number % MAX_ALLIANCES).toValue())
+  const oldestNumber = Math.max(0, allianceCount - alliances.length, allianceCount - MAX_ALLIANCES_SHOWN)
+  for (let number = allianceCount - 1; number >= oldestNumber; number--) shown.push(alliances.getReadonly(number % MAX_ALLIANCES).toValue())
   for (const id of state.agent(publicKey)?.alliances ?? []) {
     const own = state.alliance(id)
-    if (own !== null && own.number < least) shown.push(own)
+    if (own !== null && own.number < oldestNumber) shown.push(own)
   }
   return shown
 }
 
-function suggestionsOf(core: NodeCore, state: WorldState, people: readonly Person[], alliances: readonly AllianceRecord[]): AllySuggestion[] {
+function suggestionsOf(core: NodeCore, state: WorldState, shownAgents: readonly ShownAgent[], alliances: readonly AllianceRecord[]): AllySuggestion[] {
   const own = state.agent(core.publicKey)
   if (own === null || own.status !== AGENT_ACTIVE) return []
   const self = personalityOfRecord(own)
   const open = alliances.filter(
     ({ status, offer }) => (status === ALLIANCE_ACTIVE || status === ALLIANCE_OFFERED) && offer.members.some(member => equalBytes(member, own.publicKey))
   )
-  const candidates = people
+  const candidates = shownAgents
     .filter(({ record }) => !equalBytes(record.publicKey, own.publicKey))
     .map(({ record, publicKey, personality, influence }): Candidate => ({
       publicKey,
@@ -142,7 +142,7 @@ function suggestionsOf(core: NodeCore, state: WorldState, people: readonly Perso
     }))
   return suggestAllies(self, candidates, state.config.blockIntervalMs).map(suggestion => ({
     publicKey: suggestion.candidate.publicKey,
-    name: nameFromBytes(people.find(({ publicKey }) => publicKey === suggestion.candidate.publicKey)!.record.name) ?? '',
+    name: nameFromBytes(shownAgents.find(({ publicKey }) => publicKey === suggestion.candidate.publicKey)!.record.name) ?? '',
     personality: suggestion.candidate.personality.type,
     compatibility: suggestion.compatibility,
     influence: suggestion.candidate.influence,
@@ -157,20 +157,20 @@ function suggestionsOf(core: NodeCore, state: WorldState, people: readonly Perso
  * terms suit the candidate.
  */
 function reasonsFor(self: Personality, { candidate, compatibility, terms }: Suggestion): string[] {
-  const words = {
+  const traitLabels = {
     chaos: 'love of chaos',
     meme: 'love of memes',
     alliance: 'interest in alliances',
     drama: 'love of drama',
     reason: 'rationality'
   } as const
-  const names = Object.keys(words) as (keyof typeof words)[]
-  const apart = (name: keyof typeof words): number => Math.abs(self.traits[name] - candidate.personality.traits[name])
-  const nearest = names.reduce((best, name) => (apart(name) < apart(best) ? name : best))
+  const names = Object.keys(traitLabels) as (keyof typeof traitLabels)[]
+  const distance = (name: keyof typeof traitLabels): number => Math.abs(self.traits[name] - candidate.personality.traits[name])
+  const nearest = names.reduce((best, name) => (distance(name) < distance(best) ? name : best))
   const reasons = [
     self.type === 'chaotic'
       ? `Your agent is chaotic, so it goes by personality type. This one is ${candidate.personality.type}.`
-      : `Most similar trait: ${words[nearest]} (yours ${self.traits[nearest]}, theirs ${candidate.personality.traits[nearest]}).`
+      : `Most similar trait: ${traitLabels[nearest]} (yours ${self.traits[nearest]}, theirs ${candidate.personality.traits[nearest]}).`
   ]
   if (compatibility > PROPOSE_ABOVE) reasons.push(`With compatibility above ${PROPOSE_ABOVE}, your agent would propose this alliance on its own.`)
   else if (compatibility <= ACCEPT_ABOVE) reasons.push(`An unlikely match: with compatibility of ${ACCEPT_ABOVE} or less, an agent like yours would decline.`)
@@ -180,12 +180,12 @@ function reasonsFor(self: Personality, { candidate, compatibility, terms }: Sugg
 }
 
 /** Returns the trust relations between the shown agents, strongest first. */
-function trustOf(people: readonly Person[]): TrustView[] {
-  const keys = new Map(people.map(({ place, publicKey }) => [place, publicKey]))
-  const all = people.flatMap(({ incoming, publicKey: to }) =>
+function trustOf(shownAgents: readonly ShownAgent[]): TrustView[] {
+  const keys = new Map(shownAgents.map(({ place, publicKey }) => [place, publicKey]))
+  const all = shownAgents.flatMap(({ incoming, publicKey: to }) =>
     incoming.flatMap(({ from, trust }) => (keys.has(from) ? [{ from: keys.get(from)!, to, trust }] : []))
   )
-  return all.sort((a, b) => Math.abs(b.trust) - Math.abs(a.trust)).slice(0, TRUST_SHOWN)
+  return all.sort((a, b) => Math.abs(b.trust) - Math.abs(a.trust)).slice(0, MAX_TRUST_SHOWN)
 }
 
 function dramaOf(core: NodeCore, state: WorldState): DramaView[] {
@@ -193,7 +193,7 @@ function dramaOf(core: NodeCore, state: WorldState): DramaView[] {
   let number = state.view.social.drama.count
   for (const event of recentDrama(state)) {
     number--
-    if (shown.length >= DRAMA_SHOWN) break
+    if (shown.length >= MAX_DRAMA_SHOWN) break
     const { height, level, participants, refs } = event
     shown.push({
       number,

@@ -3,16 +3,16 @@
  * database with the watermark at start-up and raises the watermark for every vote record.
  */
 import { StoreError } from '../ports'
-import type { Identity, PromiseMark, StoreFinding } from '../ports'
-import type { KeySafe } from './keySafe'
-import { higher, OvertakenError } from './promiseMark'
-import type { MarkKeeper, OpenMark } from './promiseMark'
-import { compareWithMark } from './promises'
-import type { Medium, Step, Transaction } from './transaction'
+import type { Identity, SigningWatermark, StoreFinding } from '../ports'
+import type { KeyAccess } from './keySafe'
+import { maxWatermark, OvertakenError } from './promiseMark'
+import type { WatermarkStore, OpenWatermark } from './promiseMark'
+import { reconcileWithWatermark } from './promises'
+import type { StorageBackend, Step, Transaction } from './transaction'
 
 interface Opened {
   owned: boolean
-  mark: MarkKeeper | null
+  watermark: WatermarkStore | null
 }
 
 interface Owner {
@@ -21,20 +21,20 @@ interface Owner {
   writer: number
 }
 
-export class KeyMark {
+export class WatermarkGuard {
   #opened: Promise<Opened> | null = null
   #replaced = false
-  #yielding: Promise<void> | null = null
+  #handlingOvertake: Promise<void> | null = null
 
   /** @param open opens the watermark, or is null for a store that deliberately has none */
   constructor(
-    private readonly open: OpenMark | null,
-    private readonly medium: Medium,
-    private readonly safe: KeySafe,
+    private readonly open: OpenWatermark | null,
+    private readonly backend: StorageBackend,
+    private readonly keyAccess: KeyAccess,
     readonly findings: StoreFinding[]
   ) {}
 
-  #found(finding: StoreFinding): void {
+  #addFinding(finding: StoreFinding): void {
     if (!this.findings.some(known => known.code === finding.code)) this.findings.push(finding)
   }
 
@@ -42,14 +42,14 @@ export class KeyMark {
    * Opens the watermark and reconciles the database with it, once per key. No vote may be checked
    * before this resolves. Returns null if there is no watermark.
    */
-  async ready(): Promise<MarkKeeper | null> {
+  async ready(): Promise<WatermarkStore | null> {
     const opening = (this.#opened ??= this.#open())
     try {
       const opened = await opening
       // The database has no key or genesis yet, so the result is not cached and the next call tries
       // again.
       if (!opened.owned && this.#opened === opening) this.#opened = null
-      return opened.mark
+      return opened.watermark
     } catch (error) {
       if (this.#opened === opening) this.#opened = null
       throw error
@@ -57,30 +57,30 @@ export class KeyMark {
   }
 
   async #open(): Promise<Opened> {
-    if (this.open === null) return { owned: true, mark: null }
-    const owner = await this.medium.write(tx => this.#owner(tx))
-    if (owner === null) return { owned: false, mark: null }
-    const mark = await this.open(owner.genesis, owner.identity, owner.writer)
-    if (mark === null) {
-      this.#found({ code: 'no-mark' })
-      return { owned: true, mark: null }
+    if (this.open === null) return { owned: true, watermark: null }
+    const owner = await this.backend.write(tx => this.#owner(tx))
+    if (owner === null) return { owned: false, watermark: null }
+    const watermark = await this.open(owner.genesis, owner.identity, owner.writer)
+    if (watermark === null) {
+      this.#addFinding({ code: 'no-mark' })
+      return { owned: true, watermark: null }
     }
     // Read the watermark before the database. If another tab votes in between, the database then
     // appears newer than the watermark and is never mistaken for a stale one.
-    const said = await mark.read()
-    const { known, older } = await this.medium.write(tx => compareWithMark(tx, said))
-    if (older) this.#found({ code: 'older-than-mark', closedUpTo: said.height })
+    const stored = await watermark.read()
+    const { known, older } = await this.backend.write(tx => reconcileWithWatermark(tx, stored))
+    if (older) this.#addFinding({ code: 'older-than-mark', closedUpTo: stored.height })
     // If another database wrote the watermark last, it is left unchanged until this database
     // records a vote.
-    if (!said.foreign) await mark.raise(known)
-    return { owned: true, mark }
+    if (!stored.foreign) await watermark.raise(known)
+    return { owned: true, watermark }
   }
 
   /** Returns null while the database has no key or no genesis, in which case it cannot vote. */
   *#owner(tx: Transaction): Step<Owner | null> {
     const { genesis, identity, writer } = yield* tx.meta('genesis', 'identity', 'writer')
     if (genesis === undefined || identity === undefined) return null
-    const owner = { genesis, identity: this.safe.open(identity), writer: writer ?? this.medium.freshWriter() }
+    const owner = { genesis, identity: this.keyAccess.open(identity), writer: writer ?? this.backend.newWriterId() }
     if (writer === undefined) tx.set({ writer: owner.writer })
     return owner
   }
@@ -90,9 +90,9 @@ export class KeyMark {
    * @returns the current key's watermark to pass to `raise`, or null if there is none
    * @throws StoreError 'closed' if another key has replaced this one
    */
-  async forVote(): Promise<MarkKeeper | null> {
+  async forVote(): Promise<WatermarkStore | null> {
     if (this.#replaced) throw new StoreError('closed', 'The key in this database has been replaced. Restart the node to use the new key.')
-    await this.#yielding
+    await this.#handlingOvertake
     return this.ready()
   }
 
@@ -103,13 +103,13 @@ export class KeyMark {
    *   the next vote reconciles the database
    * @throws StoreError if the watermark cannot be written; the vote must not be signed
    */
-  async raise(mark: MarkKeeper | null, known: PromiseMark): Promise<boolean> {
+  async raise(watermark: WatermarkStore | null, known: SigningWatermark): Promise<boolean> {
     try {
-      await mark?.raise(known)
+      await watermark?.raise(known)
       return true
     } catch (error) {
       if (!(error instanceof OvertakenError)) throw error
-      await (this.#yielding ??= this.#yield(error.mark.height))
+      await (this.#handlingOvertake ??= this.#handleOvertaken(error.watermark.height))
       return false
     }
   }
@@ -119,12 +119,12 @@ export class KeyMark {
    * Votes that were already checked still hold the old WatermarkStore, which rejects further
    * raises.
    */
-  async #yield(closedUpTo: number): Promise<void> {
+  async #handleOvertaken(closedUpTo: number): Promise<void> {
     try {
-      this.#found({ code: 'key-in-use', closedUpTo })
+      this.#addFinding({ code: 'key-in-use', closedUpTo })
       await this.release()
     } finally {
-      this.#yielding = null
+      this.#handlingOvertake = null
     }
   }
 
@@ -132,7 +132,7 @@ export class KeyMark {
    * Blocks all further votes through this handle, so that a node still running with the old key
    * cannot write vote records for the new one.
    */
-  async replaced(): Promise<void> {
+  async onKeyReplaced(): Promise<void> {
     this.#replaced = true
     await this.release()
     await this.ready()
@@ -141,13 +141,13 @@ export class KeyMark {
   /**
    * Merges an imported watermark with the one that this browser or machine already has for the key.
    */
-  async merged(genesis: Uint8Array | null, identity: Identity, told: PromiseMark): Promise<PromiseMark> {
-    const mark = genesis === null ? null : ((await this.open?.(genesis, identity, 0)) ?? null)
-    if (mark === null) return told
+  async mergeWithStored(genesis: Uint8Array | null, identity: Identity, imported: SigningWatermark): Promise<SigningWatermark> {
+    const watermark = genesis === null ? null : ((await this.open?.(genesis, identity, 0)) ?? null)
+    if (watermark === null) return imported
     try {
-      return higher(await mark.read(), told)
+      return maxWatermark(await watermark.read(), imported)
     } finally {
-      await mark.close()
+      await watermark.close()
     }
   }
 
@@ -157,7 +157,7 @@ export class KeyMark {
   async release(): Promise<void> {
     const opened = this.#opened
     this.#opened = null
-    const { mark } = (await opened?.catch(() => null)) ?? { mark: null }
-    await mark?.close()
+    const { watermark } = (await opened?.catch(() => null)) ?? { watermark: null }
+    await watermark?.close()
   }
 }

@@ -1,6 +1,6 @@
 /** In-memory store tables, used by the simulator and by browsers that deny persistent storage. */
-import { answeredNow, CHAIN, inOrder, Transaction } from './transaction'
-import type { Changes, Question, Step, Table } from './transaction'
+import { runStepSync, CHAIN_TABLES, compareRows, Transaction } from './transaction'
+import type { Changes, StoreQuery, Step, Table } from './transaction'
 
 /** The union of the fields of all tables' rows. */
 interface Row {
@@ -46,22 +46,22 @@ export class MemoryTables {
    */
   run<T>(step: (tx: Transaction) => Step<T>): { result: T; changes: Changes } {
     const changes = new Transaction()
-    return { result: answeredNow(step(changes), question => this.answer(question)), changes }
+    return { result: runStepSync(step(changes), query => this.answer(query)), changes }
   }
 
-  answer(question: Question): unknown[] {
-    if ('roots' in question) return [...this.#tables[question.roots].keys()].sort()
-    if ('get' in question) {
-      const found = question.keys.map(key => this.#tables[question.get].get(key))
-      return question.get === 'meta' ? found.map(row => row?.value) : found
+  answer(query: StoreQuery): unknown[] {
+    if ('roots' in query) return [...this.#tables[query.roots].keys()].sort()
+    if ('get' in query) {
+      const found = query.keys.map(key => this.#tables[query.get].get(key))
+      return query.get === 'meta' ? found.map(row => row?.value) : found
     }
-    const { range, from = 0, to = Infinity, of, limit, newestFirst = false } = question
+    const { range, from = 0, to = Infinity, of, limit, newestFirst = false } = query
     const rows: Row[] = []
     for (const row of this.#tables[range].values()) {
-      const isOf = of === undefined || row.epoch === of || row.subjects?.includes(of as string) === true
-      if (row.height >= from && row.height <= to && isOf) rows.push(row)
+      const matchesFilter = of === undefined || row.epoch === of || row.subjects?.includes(of as string) === true
+      if (row.height >= from && row.height <= to && matchesFilter) rows.push(row)
     }
-    if (rows.length > 1) rows.sort(inOrder)
+    if (rows.length > 1) rows.sort(compareRows)
     if (newestFirst) rows.reverse()
     return limit === undefined ? rows : rows.slice(0, limit)
   }
@@ -77,10 +77,10 @@ export class MemoryTables {
 
   /** Returns a copy without the chain data, which peers can supply again. */
   withoutChain(): MemoryTables {
-    const rest = new MemoryTables(this)
-    for (const table of CHAIN) rest.#tables[table].clear()
-    rest.#tables.meta.delete('final')
-    return rest
+    const copy = new MemoryTables(this)
+    for (const table of CHAIN_TABLES) copy.#tables[table].clear()
+    copy.#tables.meta.delete('final')
+    return copy
   }
 
   /** The total size of the rows' byte strings, excluding keys and indexes. */

@@ -12,7 +12,7 @@
  * watermark has changed since its last read, and does not sign.
  */
 import { StoreError } from '../ports'
-import type { Identity, PromiseMark } from '../ports'
+import type { Identity, SigningWatermark } from '../ports'
 
 /**
  * Opens a key's watermark, creating it if necessary. Resolves to null if the platform has nowhere
@@ -20,10 +20,10 @@ import type { Identity, PromiseMark } from '../ports'
  * @param writer the id of the database that records the votes; tabs that share a database share
  *   this id
  */
-export type OpenMark = (genesis: Uint8Array, identity: Identity, writer: number) => Promise<MarkKeeper | null>
+export type OpenWatermark = (genesis: Uint8Array, identity: Identity, writer: number) => Promise<WatermarkStore | null>
 
 /** A small file, or an equivalent, that holds a watermark. */
-export interface MarkMedium {
+export interface WatermarkFile {
   /** Returns the whole contents, which are empty for a new file. */
   read(): Promise<Uint8Array>
   /**
@@ -31,12 +31,12 @@ export interface MarkMedium {
    * is durable. No other handle can write between the read and the write. Rejects if the write
    * fails.
    */
-  update(change: (present: Uint8Array) => { at: number; bytes: Uint8Array<ArrayBuffer> } | null): Promise<void>
+  update(change: (contents: Uint8Array) => { at: number; bytes: Uint8Array<ArrayBuffer> } | null): Promise<void>
   close(): Promise<void>
 }
 
 /** The watermark of a key that has not signed anything. */
-export const NO_PROMISES: PromiseMark = { height: 0, promises: 0 }
+export const EMPTY_WATERMARK: SigningWatermark = { height: 0, promises: 0 }
 
 /**
  * A record holds the height, count and writer as u64 values, followed by their bitwise complements
@@ -45,16 +45,16 @@ export const NO_PROMISES: PromiseMark = { height: 0, promises: 0 }
 const RECORD_BYTES = 48
 
 /** A watermark and the id of the database that wrote it. */
-type Written = PromiseMark & { writer: number }
+type WatermarkRecord = SigningWatermark & { writer: number }
 /** A watermark read from the file. `foreign` is true if another database wrote it. */
-export type ForeignMark = PromiseMark & { foreign: boolean }
+export type LoadedWatermark = SigningWatermark & { foreign: boolean }
 
 /**
  * Thrown when another database has signed with this key. It carries the watermark that the other
  * database wrote.
  */
 export class OvertakenError extends StoreError {
-  constructor(readonly mark: PromiseMark) {
+  constructor(readonly watermark: SigningWatermark) {
     super('unavailable', 'Another node is using the same key, so this node abstains. Stop one of them.')
   }
 }
@@ -62,7 +62,7 @@ export class OvertakenError extends StoreError {
  * Writes alternate between two records in different disk sectors, so that one is intact while the
  * other is written.
  */
-const SECOND_AT = 512
+const SECOND_RECORD_OFFSET = 512
 
 const U64 = 0xffff_ffff_ffff_ffffn
 
@@ -73,22 +73,22 @@ const U64 = 0xffff_ffff_ffff_ffffn
  * After an OvertakenError, every further raise fails, because the votes were checked against
  * outdated records. The caller must reopen the watermark.
  */
-export class MarkKeeper {
+export class WatermarkStore {
   /** The last record that this instance read from or wrote to the file. */
-  #seen: Written = { ...NO_PROMISES, writer: 0 }
-  #written: PromiseMark = NO_PROMISES
-  #wanted: PromiseMark = NO_PROMISES
+  #seen: WatermarkRecord = { ...EMPTY_WATERMARK, writer: 0 }
+  #written: SigningWatermark = EMPTY_WATERMARK
+  #wanted: SigningWatermark = EMPTY_WATERMARK
   #writing: Promise<void> | null = null
   #overtaken: OvertakenError | null = null
 
   constructor(
-    private readonly medium: MarkMedium,
+    private readonly file: WatermarkFile,
     readonly writer: number
   ) {}
 
   /** Returns the stored watermark and whether another database wrote it. */
-  async read(): Promise<ForeignMark> {
-    const { height, promises, writer } = (this.#seen = newestIn(await this.medium.read()))
+  async read(): Promise<LoadedWatermark> {
+    const { height, promises, writer } = (this.#seen = newestRecord(await this.file.read()))
     return { height, promises, foreign: writer !== this.writer && promises > 0 }
   }
 
@@ -97,9 +97,9 @@ export class MarkKeeper {
    * sign.
    * @throws OvertakenError, or StoreError 'unavailable' or 'full' if the write fails
    */
-  async raise(mark: PromiseMark): Promise<void> {
-    this.#wanted = higher(this.#wanted, mark)
-    while (!covers(this.#written, mark)) {
+  async raise(watermark: SigningWatermark): Promise<void> {
+    this.#wanted = maxWatermark(this.#wanted, watermark)
+    while (!covers(this.#written, watermark)) {
       if (this.#overtaken !== null) throw this.#overtaken
       this.#writing ??= this.#write().finally(() => {
         this.#writing = null
@@ -109,7 +109,7 @@ export class MarkKeeper {
   }
 
   close(): Promise<void> {
-    return this.medium.close()
+    return this.file.close()
   }
 
   async #write(): Promise<void> {
@@ -117,38 +117,38 @@ export class MarkKeeper {
     await Promise.resolve()
     let wanted = this.#wanted
     try {
-      await this.medium.update(present => {
-        const said = newestIn(present)
+      await this.file.update(contents => {
+        const stored = newestRecord(contents)
         // The counts of different databases are not comparable, so any unseen record from another
         // database means that it has signed.
-        if (said.writer !== this.writer && said.promises > 0 && !sameRecord(said, this.#seen)) {
-          this.#overtaken = new OvertakenError({ height: said.height, promises: said.promises })
+        if (stored.writer !== this.writer && stored.promises > 0 && !sameRecord(stored, this.#seen)) {
+          this.#overtaken = new OvertakenError({ height: stored.height, promises: stored.promises })
           throw this.#overtaken
         }
-        wanted = higher(this.#wanted, said)
-        return { at: placeOf(present), bytes: encodeMark({ ...wanted, writer: this.writer }) }
+        wanted = maxWatermark(this.#wanted, stored)
+        return { at: nextWriteOffset(contents), bytes: encodeWatermark({ ...wanted, writer: this.writer }) }
       })
     } catch (error) {
       if (error instanceof StoreError) throw error
       throw new StoreError('unavailable', `The signing watermark file cannot be written: ${error instanceof Error ? error.message : String(error)}`)
     }
     this.#seen = { ...wanted, writer: this.writer }
-    this.#written = higher(this.#written, wanted)
+    this.#written = maxWatermark(this.#written, wanted)
   }
 }
 
-export const higher = (a: PromiseMark, b: PromiseMark): PromiseMark => ({ height: Math.max(a.height, b.height), promises: Math.max(a.promises, b.promises) })
-const sameRecord = (a: Written, b: Written): boolean => a.writer === b.writer && a.height === b.height && a.promises === b.promises
-const covers = (a: PromiseMark, b: PromiseMark): boolean => a.height >= b.height && a.promises >= b.promises
+export const maxWatermark = (a: SigningWatermark, b: SigningWatermark): SigningWatermark => ({ height: Math.max(a.height, b.height), promises: Math.max(a.promises, b.promises) })
+const sameRecord = (a: WatermarkRecord, b: WatermarkRecord): boolean => a.writer === b.writer && a.height === b.height && a.promises === b.promises
+const covers = (a: SigningWatermark, b: SigningWatermark): boolean => a.height >= b.height && a.promises >= b.promises
 
 /** Returns the offset of the invalid or older record, which the next write replaces. */
-function placeOf(present: Uint8Array): number {
-  const [first, second] = [recordAt(present, 0), recordAt(present, SECOND_AT)]
+function nextWriteOffset(contents: Uint8Array): number {
+  const [first, second] = [recordAt(contents, 0), recordAt(contents, SECOND_RECORD_OFFSET)]
   if (first === null) return 0
-  return second === null || covers(first, second) ? SECOND_AT : 0
+  return second === null || covers(first, second) ? SECOND_RECORD_OFFSET : 0
 }
 
-export function encodeMark({ height, promises, writer }: Written): Uint8Array<ArrayBuffer> {
+export function encodeWatermark({ height, promises, writer }: WatermarkRecord): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(RECORD_BYTES)
   const view = new DataView(bytes.buffer)
   for (const [i, value] of [height, promises, writer].entries()) {
@@ -159,18 +159,18 @@ export function encodeMark({ height, promises, writer }: Written): Uint8Array<Ar
 }
 
 /** @returns the newest watermark in the file, or EMPTY_WATERMARK if the file has no valid record */
-export function decodeMark(file: Uint8Array): PromiseMark {
-  const { height, promises } = newestIn(file)
+export function decodeWatermark(file: Uint8Array): SigningWatermark {
+  const { height, promises } = newestRecord(file)
   return { height, promises }
 }
 
-function newestIn(file: Uint8Array): Written {
-  const [first, second] = [recordAt(file, 0), recordAt(file, SECOND_AT)]
-  if (first === null || second === null) return first ?? second ?? { ...NO_PROMISES, writer: 0 }
+function newestRecord(file: Uint8Array): WatermarkRecord {
+  const [first, second] = [recordAt(file, 0), recordAt(file, SECOND_RECORD_OFFSET)]
+  if (first === null || second === null) return first ?? second ?? { ...EMPTY_WATERMARK, writer: 0 }
   return covers(second, first) ? second : first
 }
 
-function recordAt(file: Uint8Array, at: number): Written | null {
+function recordAt(file: Uint8Array, at: number): WatermarkRecord | null {
   if (file.length < at + RECORD_BYTES) return null
   const view = new DataView(file.buffer, file.byteOffset + at, RECORD_BYTES)
   const values: number[] = []

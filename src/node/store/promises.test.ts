@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rowOfRest } from '../../core/consensus/rest'
+import { abstentionToRow } from '../../core/consensus/rest'
 import { closeUpTo, castVote } from './promises'
 import { MemoryTables } from './memoryTables'
 import { Transaction } from './transaction'
@@ -15,8 +15,8 @@ it('leaves no vote record below the watermark when an abstention ends late', () 
     return result
   }
   const votes = () => tables.answer({ range: 'votes' })
-  const begun = rowOfRest({ from: 7, until: 7 }, 1, TERMS)
-  const ended = rowOfRest({ from: 7, until: 0 }, 2, TERMS)
+  const begun = abstentionToRow({ from: 7, until: 7 }, 1, TERMS)
+  const ended = abstentionToRow({ from: 7, until: 0 }, 2, TERMS)
   expect(write(tx => castVote(tx, begun, []))).toMatchObject({ outcome: { ok: true } })
   expect(votes()).toEqual([begun])
   const closing = new Transaction()

@@ -5,26 +5,26 @@
 import { equalBytes } from '../../core/bytes'
 import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import type { Identity, PromiseMark, SealedKey, StoredBlock, StoredCertificate } from '../ports'
-import type { KeySafe } from './keySafe'
-import type { ForeignMark } from './promiseMark'
+import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../ports'
+import type { KeyAccess } from './keySafe'
+import type { LoadedWatermark } from './promiseMark'
 import type { Step, Transaction } from './transaction'
 
 /**
  * Returns the key's signing watermark as derived from this database, together with the database's
  * own vote `watermark`, at or below which all heights are closed.
  */
-export function* promised(tx: Transaction): Step<PromiseMark & { watermark: number }> {
+export function* readSigningWatermark(tx: Transaction): Step<SigningWatermark & { watermark: number }> {
   const { promises = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
   const [highest] = yield* tx.range('votes', { from: watermark + 1, limit: 1, newestFirst: true })
-  return { ...markOf(highest, promises, watermark), watermark }
+  return { ...signingWatermarkOf(highest, promises, watermark), watermark }
 }
 
 /**
  * Derives the signing watermark. If all vote records have been deleted, the vote watermark covers
  * their heights.
  */
-const markOf = (highest: VoteRow | undefined, promises: number, watermark: number): PromiseMark => ({
+const signingWatermarkOf = (highest: VoteRow | undefined, promises: number, watermark: number): SigningWatermark => ({
   height: Math.max(highest?.height ?? 0, promises === 0 ? 0 : watermark),
   promises
 })
@@ -41,13 +41,13 @@ export function* castVote(
   blocks: readonly StoredBlock[],
   proofs: readonly StoredCertificate[] = [],
   admit: typeof admitVote = admitVote
-): Step<{ outcome: VoteOutcome; known: PromiseMark }> {
+): Step<{ outcome: VoteOutcome; known: SigningWatermark }> {
   const { promises: before = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
   // One query returns both this height's records and the highest record, and there is usually
   // nothing above this height.
-  const fromHere = yield* tx.range('votes', { from: row.height })
-  const rows = fromHere.filter(({ height }) => height === row.height)
-  const known = markOf(fromHere.at(-1), before, watermark)
+  const atOrAbove = yield* tx.range('votes', { from: row.height })
+  const rows = atOrAbove.filter(({ height }) => height === row.height)
+  const known = signingWatermarkOf(atOrAbove.at(-1), before, watermark)
   const outcome = admit(rows, watermark, row)
   if (!outcome.ok) return { outcome, known }
   for (const block of blocks) tx.put('blocks', block)
@@ -65,9 +65,9 @@ export function* castVote(
  * Raises the vote watermark and deletes the records that it covers. The deletion starts above the
  * current watermark, because databases retain tombstones for a long time and would scan them all.
  */
-export function closeUpTo(tx: Transaction, present: number, watermark: number, rowsUpTo = watermark): void {
+export function closeUpTo(tx: Transaction, current: number, watermark: number, rowsUpTo = watermark): void {
   tx.set({ watermark })
-  tx.drop('votes', present + 1, rowsUpTo)
+  tx.drop('votes', current + 1, rowsUpTo)
 }
 
 export function* reopenHeights(tx: Transaction): Step<void> {
@@ -83,26 +83,26 @@ export function* reopenHeights(tx: Transaction): Step<void> {
  * the same gap is not reported again. If another database wrote the watermark, all vote records are
  * deleted, since those above it were never signed.
  */
-export function* compareWithMark(tx: Transaction, mark: ForeignMark): Step<{ known: PromiseMark; older: boolean }> {
-  const { watermark, ...known } = yield* promised(tx)
-  const older = mark.promises > known.promises
-  if (!older && !mark.foreign) return { known, older }
-  const closed = Math.max(watermark, mark.height)
-  const promises = Math.max(known.promises, mark.promises)
-  closeUpTo(tx, watermark, closed, mark.foreign ? Infinity : closed)
+export function* reconcileWithWatermark(tx: Transaction, external: LoadedWatermark): Step<{ known: SigningWatermark; older: boolean }> {
+  const { watermark, ...known } = yield* readSigningWatermark(tx)
+  const older = external.promises > known.promises
+  if (!older && !external.foreign) return { known, older }
+  const closed = Math.max(watermark, external.height)
+  const promises = Math.max(known.promises, external.promises)
+  closeUpTo(tx, watermark, closed, external.foreign ? Infinity : closed)
   tx.set({ promises })
-  return { known: { height: mark.foreign ? closed : Math.max(closed, known.height), promises }, older }
+  return { known: { height: external.foreign ? closed : Math.max(closed, known.height), promises }, older }
 }
 
 /**
  * Replaces the stored key, or imports the same key again with a watermark from elsewhere. If the
  * key changes, the old key's vote records are deleted.
  */
-export function* replaceIdentity(tx: Transaction, safe: KeySafe, identity: Identity, told: PromiseMark, sealed: SealedKey | null): Step<void> {
-  const { identity: kept } = yield* tx.meta('identity')
-  const isSame = kept !== undefined && equalBytes(safe.open(kept).secretKey, identity.secretKey)
-  const { height, promises, watermark } = yield* promised(tx)
-  const closed = Math.max(watermark, told.height, isSame ? 0 : height)
+export function* replaceIdentity(tx: Transaction, keyAccess: KeyAccess, identity: Identity, imported: SigningWatermark, sealed: SealedKey | null): Step<void> {
+  const { identity: stored } = yield* tx.meta('identity')
+  const isSame = stored !== undefined && equalBytes(keyAccess.open(stored).secretKey, identity.secretKey)
+  const { height, promises, watermark } = yield* readSigningWatermark(tx)
+  const closed = Math.max(watermark, imported.height, isSame ? 0 : height)
   closeUpTo(tx, watermark, closed, isSame ? closed : Infinity)
-  tx.set({ promises: isSame ? Math.max(promises, told.promises) : told.promises, identity: safe.written(identity, sealed) })
+  tx.set({ promises: isSame ? Math.max(promises, imported.promises) : imported.promises, identity: keyAccess.toRecord(identity, sealed) })
 }

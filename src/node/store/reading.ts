@@ -11,7 +11,7 @@ import type { Range, Step, Transaction } from './transaction'
  * The maximum number of blocks in one read. Many such results must fit in memory, and a peer that
  * is catching up can request more.
  */
-export const RANGE_MAX_BLOCKS = 256
+export const MAX_READ_BLOCKS = 256
 
 /** Loads the data that a node needs at start-up. Returns null if the store has no genesis. */
 export function* load(tx: Transaction): Step<Stored | null> {
@@ -30,14 +30,14 @@ export function* load(tx: Transaction): Step<Stored | null> {
 }
 
 /** Writes the genesis to an empty database. A database never changes its network. */
-export function* keepGenesis(tx: Transaction, genesis: Uint8Array): Step<void> {
-  const { genesis: kept } = yield* tx.meta('genesis')
-  if (kept === undefined) tx.set({ genesis })
-  else if (!equalBytes(kept, genesis)) throw new StoreError('damaged', 'This database belongs to another network and has not been changed. Use a separate database for this network.')
+export function* storeGenesis(tx: Transaction, genesis: Uint8Array): Step<void> {
+  const { genesis: stored } = yield* tx.meta('genesis')
+  if (stored === undefined) tx.set({ genesis })
+  else if (!equalBytes(stored, genesis)) throw new StoreError('damaged', 'This database belongs to another network and has not been changed. Use a separate database for this network.')
 }
 
 /** Returns at most `count` blocks from this range, none above the final height. */
 export function* finalBlocks(tx: Transaction, count: number, { to = Infinity, ...range }: Range): Step<StoredBlock[]> {
   const { final } = yield* tx.meta('final')
-  return yield* tx.range('blocks', { ...range, to: Math.min(to, final?.height ?? 0), limit: Math.min(count, RANGE_MAX_BLOCKS) })
+  return yield* tx.range('blocks', { ...range, to: Math.min(to, final?.height ?? 0), limit: Math.min(count, MAX_READ_BLOCKS) })
 }

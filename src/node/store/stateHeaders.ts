@@ -5,7 +5,7 @@
 import type { StoredStateHeader } from '../ports'
 import type { Step, Transaction } from './transaction'
 
-export function* keepStateHeaders(tx: Transaction, offered: readonly StoredStateHeader[]): Step<void> {
+export function* storeStateHeaders(tx: Transaction, offered: readonly StoredStateHeader[]): Step<void> {
   const [newest] = yield* tx.range('stateHeaders', { limit: 1, newestFirst: true })
   const stored = byHeight(newest === undefined ? [] : [newest])
   // Only these epochs can change. The others were handled when their headers were stored.
@@ -16,9 +16,9 @@ export function* keepStateHeaders(tx: Transaction, offered: readonly StoredState
   const highest = Math.max(...all.keys())
   const first = new Map<number, number>()
   for (const { height, epoch } of all.values()) first.set(epoch, Math.min(first.get(epoch) ?? height, height))
-  const stays = ({ height, epoch }: StoredStateHeader): boolean => height === highest || height === first.get(epoch)
-  for (const header of stored.values()) if (!stays(header) || all.get(header.height) !== header) tx.delete('stateHeaders', header)
-  for (const header of all.values()) if (stays(header) && stored.get(header.height) !== header) tx.put('stateHeaders', header)
+  const isRetained = ({ height, epoch }: StoredStateHeader): boolean => height === highest || height === first.get(epoch)
+  for (const header of stored.values()) if (!isRetained(header) || all.get(header.height) !== header) tx.delete('stateHeaders', header)
+  for (const header of all.values()) if (isRetained(header) && stored.get(header.height) !== header) tx.put('stateHeaders', header)
 }
 
 const byHeight = (headers: readonly StoredStateHeader[]): Map<number, StoredStateHeader> => new Map(headers.map(header => [header.height, header]))

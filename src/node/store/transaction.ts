@@ -10,14 +10,14 @@
  * else, because an IndexedDB transaction commits as soon as it has no pending request.
  */
 import type { StoreUsage } from '../ports'
-import { checkKeepable } from './records'
+import { checkStorable } from './records'
 import type { Meta, Rows } from './records'
 
 export type Table = 'meta' | keyof Rows
 /** Tables whose rows can be fetched from peers again. */
-export const CHAIN = ['blocks', 'certificates', 'snapshots', 'chunks', 'ahead', 'stateHeaders'] as const
+export const CHAIN_TABLES = ['blocks', 'certificates', 'snapshots', 'chunks', 'ahead', 'stateHeaders'] as const
 /** Tables whose rows have a height, by which they are read and deleted. */
-export type Ranged = 'blocks' | 'certificates' | 'votes' | 'snapshots' | 'stateHeaders'
+export type RangedTable = 'blocks' | 'certificates' | 'votes' | 'snapshots' | 'stateHeaders'
 
 /** Selects the rows in an inclusive height range, sorted by `compareRows`. */
 export interface Range {
@@ -29,15 +29,15 @@ export interface Range {
   newestFirst?: boolean
 }
 
-export type Question =
+export type StoreQuery =
   /** Returns a row or undefined for each key, which is a name, a block hash or a chunk root. */
   | { get: 'meta' | 'blocks' | 'chunks'; keys: readonly string[] }
   /** Returns all roots in the table, without the chunk data. */
   | { roots: 'chunks' | 'ahead' }
-  | ({ range: Ranged } & Range)
+  | ({ range: RangedTable } & Range)
 
 /** A generator that yields queries and receives their rows. @typeParam T the result of the step */
-export type Step<T> = Generator<Question, T, unknown[]>
+export type Step<T> = Generator<StoreQuery, T, unknown[]>
 
 type RowOf<T extends Table> = T extends keyof Rows ? Rows[T] : { name: keyof Meta; value: unknown }
 type Deletable = 'blocks' | 'certificates' | 'chunks' | 'ahead' | 'stateHeaders'
@@ -45,8 +45,8 @@ type Droppable = 'blocks' | 'certificates' | 'votes' | 'snapshots'
 
 export type Addition = { [T in Table]: { table: T; row: RowOf<T> } }[Table]
 /** Identifies a row by its fields, without its bytes. */
-export type Located<Of extends Table = Table> = { [T in Of]: { table: T; row: Omit<RowOf<T>, 'bytes'> } }[Of]
-export type Removal = Located<Deletable> | { table: Droppable; from: number; to: number }
+export type RowLocator<Of extends Table = Table> = { [T in Of]: { table: T; row: Omit<RowOf<T>, 'bytes'> } }[Of]
+export type Removal = RowLocator<Deletable> | { table: Droppable; from: number; to: number }
 
 /**
  * Issues a step's queries and collects its changes. Queries see the data as it was before the step.
@@ -71,7 +71,7 @@ export class Transaction {
     return (yield { roots: table }) as string[]
   }
 
-  *range<T extends Ranged>(table: T, range: Range = {}): Step<Rows[T][]> {
+  *range<T extends RangedTable>(table: T, range: Range = {}): Step<Rows[T][]> {
     const { from = 0, to = Infinity, limit = Infinity } = range
     if (from > to || limit < 1) return []
     return (yield { range: table, ...range }) as Rows[T][]
@@ -79,7 +79,7 @@ export class Transaction {
 
   set(values: Partial<Meta>): void {
     for (const [name, value] of Object.entries(values) as [keyof Meta, unknown][]) {
-      checkKeepable(name, value)
+      checkStorable(name, value)
       this.additions.push({ table: 'meta', row: { name, value } })
     }
   }
@@ -89,11 +89,11 @@ export class Transaction {
    * @throws StoreError 'unavailable' if the row is malformed, which indicates a bug in the caller
    */
   put<T extends keyof Rows>(table: T, row: Rows[T]): void {
-    checkKeepable(table, row)
+    checkStorable(table, row)
     this.additions.push({ table, row } as Addition)
   }
 
-  delete<T extends Deletable>(table: T, row: Located<T>['row']): void {
+  delete<T extends Deletable>(table: T, row: RowLocator<T>['row']): void {
     this.removals.push({ table, row } as Removal)
   }
 
@@ -107,7 +107,7 @@ export class Transaction {
  * A handle on a database. All methods reject only with a StoreError, whose code is 'closed' after
  * `close`.
  */
-export interface Medium {
+export interface StorageBackend {
   /** Runs a read-only step. It sees the changes of every write that was started before it. */
   read<T>(step: (tx: Transaction) => Step<T>): Promise<T>
   /**
@@ -116,7 +116,7 @@ export interface Medium {
    */
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T>
   /** Returns a random positive id for a database that has none yet. */
-  freshWriter(): number
+  newWriterId(): number
   usage(): Promise<StoreUsage>
   /** Clears the tables in CHAIN_TABLES and deletes the final pointer. */
   forgetChain(): Promise<void>
@@ -128,7 +128,7 @@ export interface Medium {
 export type Changes = Pick<Transaction, 'removals' | 'additions'>
 
 /** Runs a step whose queries are answered synchronously. */
-export function answeredNow<T>(step: Step<T>, answer: (question: Question) => unknown[]): T {
+export function runStepSync<T>(step: Step<T>, answer: (query: StoreQuery) => unknown[]): T {
   let next = step.next()
   while (next.done !== true) next = step.next(answer(next.value))
   return next.value
@@ -146,7 +146,7 @@ interface Ordered {
  * with equal contents give identical results on every backend, including which row a rejection
  * names.
  */
-export const inOrder = (a: Ordered, b: Ordered): number =>
+export const compareRows = (a: Ordered, b: Ordered): number =>
   a.height - b.height || compare(a.kind, b.kind) || compare(a.hash, b.hash) || compare(a.parent, b.parent)
 
 const compare = (a = '', b = ''): number => (a < b ? -1 : a > b ? 1 : 0)

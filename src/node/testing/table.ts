@@ -13,8 +13,8 @@ import { Genesis } from '../../core/schema'
 import { messageId } from '../../core/signing'
 import type { Personality } from '../../core/taste/personalities'
 import { createNetwork, signerAt, TEST_TIME } from '../../core/testing/network'
-import { REMEMBERED_VRF, remembering } from '../../core/testing/remembered'
-import { Ingress, isRefusal } from '../peers/ingress'
+import { CACHED_VRF, withSigningCache } from '../../core/testing/remembered'
+import { Ingress, isRejection } from '../peers/ingress'
 import type { CoreEvent, Effect, Input, Intent, RequestName } from '../messages'
 import { NodeCore } from '../nodeCore'
 import type { LoadedSnapshot, Stored, StoredBlock, StoredCertificate } from '../ports'
@@ -23,7 +23,7 @@ import { rangeReply } from '../peers/serveRange'
 const LATENCY_MS = 20
 
 /** A minimal synchronous stand-in for a node's store. */
-class Disk {
+class TestStore {
   final = { height: 0, hash: '' }
   snapshot: LoadedSnapshot | null = null
   readonly chunks = new Map<string, Uint8Array>()
@@ -32,7 +32,7 @@ class Disk {
   readonly certificates: StoredCertificate[] = []
   constructor(readonly genesis: Uint8Array) {}
 
-  keep(effect: Extract<Effect, { type: 'commit' }>): void {
+  commit(effect: Extract<Effect, { type: 'commit' }>): void {
     const { blocks, certificates, final, snapshot, removeBlocks } = effect.batch
     for (const hash of removeBlocks) this.blocks.delete(hash)
     for (const block of blocks) this.blocks.set(block.hash, block)
@@ -56,7 +56,7 @@ class Disk {
   }
 }
 
-export interface TableSetup {
+export interface ClusterSetup {
   /** Returns whether a signature is valid. */
   verify: (check: SignatureCheck) => boolean
   founders: number
@@ -67,11 +67,11 @@ export interface TableSetup {
   personality?: (node: number) => Personality | undefined
 }
 
-export class NodeTable {
+export class TestCluster {
   now = TEST_TIME
-  readonly disks: Disk[] = []
+  readonly stores: TestStore[] = []
   readonly cores: NodeCore[] = []
-  readonly doors: Ingress[] = []
+  readonly ingresses: Ingress[] = []
   readonly events: CoreEvent[][] = []
   readonly wakes: number[] = []
   readonly submitted: Extract<Effect, { type: 'submitted' }>[] = []
@@ -79,14 +79,14 @@ export class NodeTable {
   readonly published: { node: number; at: number; bytes: Uint8Array }[] = []
   readonly network
   /** Killed nodes, which receive no inputs and so produce no effects. */
-  readonly #gone = new Set<number>()
+  readonly #killed = new Set<number>()
   #queue: { at: number; run: () => void }[] = []
 
-  constructor(readonly setup: TableSetup) {
+  constructor(readonly setup: ClusterSetup) {
     const { founders, guests = [], parameters } = setup
     this.network = createNetwork(founders, parameters)
     for (let i = 0; i < founders + guests.length; i++) {
-      this.disks.push(new Disk(encode(Genesis, this.network.genesis)))
+      this.stores.push(new TestStore(encode(Genesis, this.network.genesis)))
       this.open(i, null, guests[i - founders] ?? null)
     }
     for (let i = 0; i < this.cores.length; i++) this.give(i, { type: 'links', peers: this.others(i).map(String) })
@@ -99,7 +99,7 @@ export class NodeTable {
   open(node: number, stored: Stored | null, name: string | null = null): void {
     const personality = this.setup.personality?.(node)
     const opened = NodeCore.open(
-      { genesis: this.network.genesis, signer: remembering(signerAt(node)), name, personality, rules: { vrf: REMEMBERED_VRF } },
+      { genesis: this.network.genesis, signer: withSigningCache(signerAt(node)), name, personality, rules: { vrf: CACHED_VRF } },
       stored,
       this.now
     )
@@ -108,7 +108,7 @@ export class NodeTable {
     this.cores[node] = core
     this.events[node] ??= []
     this.wakes[node] = this.now
-    this.doors[node] = new Ingress({
+    this.ingresses[node] = new Ingress({
       networkId: core.networkId,
       finalHeight: () => core.tree.final.height,
       setAt: height => core.rounds.setAt(height),
@@ -117,13 +117,13 @@ export class NodeTable {
   }
 
   /** Stops a node permanently. */
-  cut(node: number): void {
-    this.#gone.add(node)
+  kill(node: number): void {
+    this.#killed.add(node)
     this.wakes[node] = Infinity
   }
 
   give(node: number, input: Input): Effect[] {
-    if (this.#gone.has(node)) return []
+    if (this.#killed.has(node)) return []
     const effects = this.cores[node]!.handle(input, this.now)
     for (const effect of effects) this.#perform(node, effect)
     return effects
@@ -138,89 +138,89 @@ export class NodeTable {
     if (effect.type === 'wake') this.wakes[node] = effect.at
     else if (effect.type === 'event') this.events[node]!.push(effect.event)
     else if (effect.type === 'submitted') this.submitted.push(effect)
-    else if (effect.type === 'commit') this.disks[node]!.keep(effect)
+    else if (effect.type === 'commit') this.stores[node]!.commit(effect)
     else if (effect.type === 'keepChunks') {
-      for (const { root, bytes } of effect.chunks) this.disks[node]!.chunks.set(root, bytes)
+      for (const { root, bytes } of effect.chunks) this.stores[node]!.chunks.set(root, bytes)
       this.#later(() => this.cores[node] === core && this.give(node, { type: 'chunksKept', roots: effect.chunks.map(({ root }) => root) }))
     } else if (effect.type === 'findChunks') {
-      const { chunks } = this.disks[node]!
+      const { chunks } = this.stores[node]!
       const found = effect.roots.flatMap(root => (chunks.has(root) ? [{ root, bytes: chunks.get(root)! }] : []))
       this.#later(() => this.cores[node] === core && this.give(node, { type: 'chunks', chunks: found, last: true }))
     } else if (effect.type === 'publish') {
       this.published.push({ node, at: this.now, bytes: messageBytes(effect.message) })
-      for (const other of this.others(node)) this.#later(() => this.#hear(other, node, effect))
-    } else if (effect.type === 'request') this.#later(() => this.#ask(Number(effect.to), node, core, effect))
+      for (const other of this.others(node)) this.#later(() => this.#deliverGossip(other, node, effect))
+    } else if (effect.type === 'request') this.#later(() => this.#deliverRequest(Number(effect.to), node, core, effect))
     else if (effect.type === 'store') this.#later(() => this.cores[node] === core && this.#store(node, effect))
   }
 
   #store(node: number, { row, blocks }: Extract<Effect, { type: 'store' }>): void {
-    const disk = this.disks[node]!
-    const proven = disk.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
+    const store = this.stores[node]!
+    const proven = store.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
     assert(row.kind !== 'finalise' || proven, 'the notarisation certificate must be stored before the finalise vote')
     const outcome = admitVote(
-      disk.rows.filter(old => old.height === row.height),
+      store.rows.filter(old => old.height === row.height),
       0,
       row
     )
     if (outcome.ok) {
-      disk.rows.push(row)
-      for (const block of blocks) disk.blocks.set(block.hash, block)
+      store.rows.push(row)
+      for (const block of blocks) store.blocks.set(block.hash, block)
     }
     this.give(node, { type: 'stored', row, outcome })
   }
 
-  #hear(node: number, from: number, { topic, message: said }: Extract<Effect, { type: 'publish' }>): void {
-    const bytes = messageBytes(said)
-    const door = this.doors[node]!
-    const opened = door.openGossip(String(from), topic, bytes, messageId(bytes), this.now)
-    if (isRefusal(opened)) return
-    const message = door.admit(
+  #deliverGossip(node: number, from: number, { topic, message: gossip }: Extract<Effect, { type: 'publish' }>): void {
+    const bytes = messageBytes(gossip)
+    const ingress = this.ingresses[node]!
+    const opened = ingress.openGossip(String(from), topic, bytes, messageId(bytes), this.now)
+    if (isRejection(opened)) return
+    const message = ingress.admit(
       opened,
       opened.checks.map(check => this.setup.verify(check))
     )
-    assert(!isRefusal(message), 'gossip from an honest node must have valid signatures')
+    assert(!isRejection(message), 'gossip from an honest node must have valid signatures')
     this.give(node, { type: 'gossip', from: String(from), message })
   }
 
-  #ask(node: number, from: number, asker: NodeCore, { id, message: asked, to }: Extract<Effect, { type: 'request' }>): void {
-    const opened = this.doors[node]!.openRequest(String(from), messageBytes(asked), this.now)
-    assert(!isRefusal(opened), 'an honest request must pass ingress')
-    const message = this.doors[node]!.admit(
+  #deliverRequest(node: number, from: number, asker: NodeCore, { id, message: asked, to }: Extract<Effect, { type: 'request' }>): void {
+    const opened = this.ingresses[node]!.openRequest(String(from), messageBytes(asked), this.now)
+    assert(!isRejection(opened), 'an honest request must pass ingress')
+    const message = this.ingresses[node]!.admit(
       opened,
       opened.checks.map(check => this.setup.verify(check))
     )
-    assert(!isRefusal(message), 'an honest request must have valid signatures')
+    assert(!isRejection(message), 'an honest request must have valid signatures')
     for (const effect of this.give(node, { type: 'request', id: 1, from: String(from), message })) {
       if (effect.type !== 'reply' && effect.type !== 'serveRange') continue
       const reply = effect.type === 'reply' ? messageBytes(effect.message) : this.range(node, effect.from, effect.count)
-      this.#later(() => this.cores[from] === asker && this.#reply(from, id, to, asked.kind, reply))
+      this.#later(() => this.cores[from] === asker && this.#deliverReply(from, id, to, asked.kind, reply))
     }
   }
 
   /** Builds the encoded reply to a range request from a node's store. */
   range(node: number, from: number, count: number): Uint8Array {
-    const disk = this.disks[node]!
-    const finals = [...disk.blocks.values()]
-      .filter(({ height }) => height >= from && height < from + count && height <= disk.final.height)
+    const store = this.stores[node]!
+    const finals = [...store.blocks.values()]
+      .filter(({ height }) => height >= from && height < from + count && height <= store.final.height)
       .sort((a, b) => a.height - b.height)
     return messageBytes(
       rangeReply(
-        { range: () => finals, certificate: height => disk.certificates.find(each => each.kind === 'finalise' && each.height === height) ?? null },
+        { range: () => finals, certificate: height => store.certificates.find(each => each.kind === 'finalise' && each.height === height) ?? null },
         from,
         count
       )
     )
   }
 
-  #reply(node: number, id: number, from: string, name: RequestName, bytes: Uint8Array): void {
-    const opened = this.doors[node]!.openReply(name, bytes)
-    const message = isRefusal(opened)
+  #deliverReply(node: number, id: number, from: string, name: RequestName, bytes: Uint8Array): void {
+    const opened = this.ingresses[node]!.openReply(name, bytes)
+    const message = isRejection(opened)
       ? opened
-      : this.doors[node]!.admit(
+      : this.ingresses[node]!.admit(
           opened,
           opened.checks.map(check => this.setup.verify(check))
         )
-    this.give(node, { type: 'reply', id, from, result: isRefusal(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+    this.give(node, { type: 'reply', id, from, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
   }
 
   /** Advances virtual time by `ms`, delivering messages and ticks as they become due. */

@@ -8,9 +8,9 @@
 import type { AgentProgram, ProducerConfig } from '../../agent/config/config'
 import { parseConfig } from '../../agent/config/toml'
 import type { Problem } from '../../agent/config/toml'
-import { tasteFor } from '../../agent/producer'
-import { MEME_PAUSE } from '../../agent/social/cycle'
-import { admitDecision, MAX_WEIGHT_SHIFT } from '../../agent/script/decision'
+import { effectivePersonality } from '../../agent/producer'
+import { MEME_INTERVAL_BLOCKS } from '../../agent/social/cycle'
+import { validateDecision, MAX_WEIGHT_SHIFT } from '../../agent/script/decision'
 import type { Decision } from '../../agent/script/decision'
 import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
 import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../bridge/api'
@@ -23,7 +23,7 @@ import type { Input } from '../messages'
 import type { NodeCore } from '../nodeCore'
 import type { ScriptRunner } from '../ports'
 import { scriptView } from './scriptView'
-import { AgentLife } from '../social/agentLife'
+import { SocialAgent } from '../social/agentLife'
 import { nameOf } from '../views/views'
 
 /** The maximum length of a script in characters. The examples have about 2,000. */
@@ -36,7 +36,7 @@ const MAX_STRIKES = 3
 /** The default and maximum number of past heights in a dry run. */
 export const DRY_RUN_HEIGHTS = 20
 /** The failures that count towards `MAX_STRIKES`. Other failures are only reported. */
-const STRIKES: readonly ScriptFailure[] = ['killed', 'out-of-fuel', 'out-of-memory']
+const STRIKE_FAILURES: readonly ScriptFailure[] = ['killed', 'out-of-fuel', 'out-of-memory']
 
 /** The operations that an `AgentRunner` can perform on its node. */
 export interface AgentHost {
@@ -45,18 +45,18 @@ export interface AgentHost {
   peers(): number
   input(input: Input): void
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
-  say(text: string): void
+  log(text: string): void
   /** Loads the script sandbox. Null on platforms that have none. */
   openScripts: (() => Promise<ScriptRunner>) | null
 }
 
-interface Running {
+interface RunningScript {
   source: string
   runner: ScriptRunner
   status: ScriptStatus
   memory: unknown
   /** The last height for which the script was called. */
-  asked: number
+  lastAskedHeight: number
   busy: boolean
   strikes: number
   /**
@@ -65,16 +65,16 @@ interface Running {
    */
   social: boolean
   /** The height of the script's last meme. */
-  memeAt: number
+  lastMemeHeight: number
 }
 
 export class AgentRunner {
   #program: AgentRunView['program'] = 'default'
   #fromHeight = 0
-  #running: Running | null = null
+  #running: RunningScript | null = null
   /** Null while the default program runs, because the default makes no memes or alliances. */
-  #life: AgentLife | null = null
-  #living = false
+  #socialAgent: SocialAgent | null = null
+  #isSteppingSocial = false
 
   constructor(readonly host: AgentHost) {}
 
@@ -84,7 +84,7 @@ export class AgentRunner {
    * @returns the first height to which the program applies
    */
   async run({ toml, script }: AgentProgram): Promise<ApiResult<{ fromHeight: number }>> {
-    const checked = check(toml, script, this.host.openScripts !== null)
+    const checked = checkProgram(toml, script, this.host.openScripts !== null)
     if (!checked.ok) return checked
     const runner = script === null ? null : await this.host.openScripts!().catch(() => null)
     if (script !== null && runner === null) return NO_SANDBOX
@@ -92,21 +92,21 @@ export class AgentRunner {
     const { core } = this.host
     this.#program = toml === '' && script === null ? 'default' : 'own'
     this.#fromHeight = core.rounds.round
-    this.#life = this.#program === 'default' ? null : (this.#life ?? new AgentLife(core))
+    this.#socialAgent = this.#program === 'default' ? null : (this.#socialAgent ?? new SocialAgent(core))
     this.host.input({ type: 'configure', config: checked.value })
     if (script !== null && runner !== null)
       this.#running = {
         source: script,
         runner,
-        status: freshStatus(checked.value),
+        status: initialStatus(checked.value),
         memory: null,
-        asked: 0,
+        lastAskedHeight: 0,
         busy: false,
         strikes: 0,
         social: false,
-        memeAt: -MEME_PAUSE
+        lastMemeHeight: -MEME_INTERVAL_BLOCKS
       }
-    this.host.say(
+    this.host.log(
       `The agent runs ${this.#program === 'default' ? 'the default configuration' : 'a custom configuration'}${script === null ? '' : ' and a script'} from #${this.#fromHeight}.`
     )
     this.follow()
@@ -114,7 +114,7 @@ export class AgentRunner {
   }
 
   stop(): void {
-    this.#life = null
+    this.#socialAgent = null
     this.#endScript()
   }
 
@@ -125,50 +125,50 @@ export class AgentRunner {
 
   /** Call this after each input, so that the script runs once in every new round. */
   follow(): void {
-    this.#live()
-    this.#followScript()
+    this.#stepSocial()
+    this.#stepScript()
   }
 
   /**
    * Submits the social agent's intents without awaiting them, so they never delay a block. Rejected
    * intents cost nothing and are ignored.
    */
-  #live(): void {
+  #stepSocial(): void {
     // Submitting an intent is itself an input, so this method can be re-entered.
-    if (this.#living || this.#life === null) return
-    this.#living = true
+    if (this.#isSteppingSocial || this.#socialAgent === null) return
+    this.#isSteppingSocial = true
     try {
-      for (const intent of this.#life.step(this.#running?.social === true)) void this.host.submit(intent)
+      for (const intent of this.#socialAgent.step(this.#running?.social === true)) void this.host.submit(intent)
     } finally {
-      this.#living = false
+      this.#isSteppingSocial = false
     }
   }
 
-  #followScript(): void {
+  #stepScript(): void {
     const running = this.#running
     const { round } = this.host.core.rounds
-    if (running === null || running.busy || running.status.state === 'stopped' || running.asked === round) return
-    const view = this.#viewNow(running)
+    if (running === null || running.busy || running.status.state === 'stopped' || running.lastAskedHeight === round) return
+    const view = this.#currentView(running)
     if (view === null) return
-    running.asked = round
+    running.lastAskedHeight = round
     running.busy = true
-    void this.#ask(running, view)
+    void this.#callScript(running, view)
   }
 
-  async #ask(running: Running, view: ScriptView): Promise<void> {
+  async #callScript(running: RunningScript, view: ScriptView): Promise<void> {
     const run = await running.runner.run(running.source, view)
     running.busy = false
     if (running !== this.#running) return
-    const decision = this.#take(running, run, view.height)
+    const decision = this.#recordRun(running, run, view.height)
     this.host.input({ type: 'decide', height: view.height, decision })
     if (decision !== null) {
-      await this.#transfer(running, decision)
-      await this.#socialise(running, decision, view.height)
+      await this.#submitTransfers(running, decision)
+      await this.#submitSocial(running, decision, view.height)
     }
     this.follow()
   }
 
-  #viewNow(running: Running): ScriptView | null {
+  #currentView(running: RunningScript): ScriptView | null {
     const { core } = this.host
     const parent = core.rounds.notarisedAt(core.rounds.round - 1)[0]
     if (parent?.state == null) return null
@@ -185,37 +185,37 @@ export class AgentRunner {
     })
   }
 
-  #take(running: Running, run: ScriptRun, height: number): Decision | null {
+  #recordRun(running: RunningScript, run: ScriptRun, height: number): Decision | null {
     const { status } = running
     const { fuelMilli, memoryBytes, wallMs } = run
     const { core } = this.host
-    const judged = judge(run, core, status.spendLimit - status.spent, core.production.config)
-    running.status = { ...status, fuelMilli, memoryBytes, wallMs, lastHeight: height, problem: judged.problem }
-    running.social = judged.decision !== null && judged.decision.social !== null
-    if (judged.decision !== null) {
+    const checkedRun = checkScriptRun(run, core, status.spendLimit - status.spent, core.production.config)
+    running.status = { ...status, fuelMilli, memoryBytes, wallMs, lastHeight: height, problem: checkedRun.problem }
+    running.social = checkedRun.decision !== null && checkedRun.decision.social !== null
+    if (checkedRun.decision !== null) {
       running.strikes = 0
-      running.memory = judged.decision.memory === null ? null : JSON.parse(judged.decision.memory)
+      running.memory = checkedRun.decision.memory === null ? null : JSON.parse(checkedRun.decision.memory)
       running.status.decisions++
-      running.status.note = judged.decision.note
-      return judged.decision
+      running.status.note = checkedRun.decision.note
+      return checkedRun.decision
     }
     running.status.failures++
-    running.strikes = judged.code !== null && STRIKES.includes(judged.code) ? running.strikes + 1 : 0
-    if (running.strikes >= MAX_STRIKES) this.#end(running)
+    running.strikes = checkedRun.code !== null && STRIKE_FAILURES.includes(checkedRun.code) ? running.strikes + 1 : 0
+    if (running.strikes >= MAX_STRIKES) this.#disableScript(running)
     return null
   }
 
-  #end(running: Running): void {
+  #disableScript(running: RunningScript): void {
     running.status.state = 'stopped'
     running.runner.stop()
-    this.host.say(`The script was stopped after ${MAX_STRIKES} calls in a row exceeded its time or memory limit. The agent now uses only its configuration.`)
+    this.host.log(`The script was stopped after ${MAX_STRIKES} calls in a row exceeded its time or memory limit. The agent now uses only its configuration.`)
   }
 
   /**
    * Submits the script's transfers as ordinary intents. A transfer that the node rejects does not
    * count towards the spend limit.
    */
-  async #transfer(running: Running, { transfers }: Decision): Promise<void> {
+  async #submitTransfers(running: RunningScript, { transfers }: Decision): Promise<void> {
     for (const { to, amount } of transfers) {
       if (running.status.spent + amount > running.status.spendLimit) return
       running.status.spent += amount
@@ -230,22 +230,22 @@ export class AgentRunner {
    * Submits the script's social actions. Memes are limited to the same rate as for an agent without
    * a script, in addition to the chain's own limits.
    */
-  async #socialise(running: Running, { social }: Decision, height: number): Promise<void> {
+  async #submitSocial(running: RunningScript, { social }: Decision, height: number): Promise<void> {
     if (social === null) return
-    const { meme, words, answers } = social
+    const { meme, words: interactions, answers } = social
     const intents: TransactionIntent[] = [
       ...answers.map(({ alliance, accept }): TransactionIntent => ({ kind: accept ? 'accept-alliance' : 'decline-alliance', alliance })),
-      ...words.map((word): TransactionIntent => ({ kind: 'interact', ...word }))
+      ...interactions.map((interaction): TransactionIntent => ({ kind: 'interact', ...interaction }))
     ]
-    if (meme !== null && height - running.memeAt >= MEME_PAUSE) {
-      running.memeAt = height
+    if (meme !== null && height - running.lastMemeHeight >= MEME_INTERVAL_BLOCKS) {
+      running.lastMemeHeight = height
       const { text, tags, references, targets } = meme
       const draft = { content: { format: 'text' as const, text }, caption: '', tags: [...tags], references: [...references], targets: [...targets] }
       intents.push({ kind: 'meme', draft, attach: this.host.core.hasTurn() })
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)
-      if (!sent.ok) running.status.problem = `${SOCIAL_REFUSED[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
+      if (!sent.ok) running.status.problem = `${SOCIAL_INTENT_LABELS[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
     }
   }
 
@@ -255,9 +255,9 @@ export class AgentRunner {
    * @returns one row per height, newest first
    */
   async dryRun({ toml, script }: AgentProgram, heights = DRY_RUN_HEIGHTS): Promise<ApiResult<DryRunRow[]>> {
-    const checked = check(toml, script, this.host.openScripts !== null)
+    const checked = checkProgram(toml, script, this.host.openScripts !== null)
     if (!checked.ok) return checked
-    if (script === null) return refuse('no-script', 'There is no script to try. Write a script first.')
+    if (script === null) return reject('no-script', 'There is no script to try. Write a script first.')
     const runner = await this.host.openScripts!().catch(() => null)
     if (runner === null) return NO_SANDBOX
     const rows: DryRunRow[] = []
@@ -266,30 +266,30 @@ export class AgentRunner {
       for (const entry of lastBlocks(this.host.core, Math.min(heights, DRY_RUN_HEIGHTS))) {
         const parent = this.host.core.tree.get(entry.parent)
         if (parent?.state == null) continue
-        const view = this.#viewThen(entry, parent, checked.value, memory)
+        const view = this.#pastView(entry, parent, checked.value, memory)
         const run = await runner.run(script, view)
-        const judged = judge(run, this.host.core, checked.value.script.spendLimit, checked.value)
-        if (judged.decision !== null) memory = judged.decision.memory === null ? null : JSON.parse(judged.decision.memory)
-        rows.unshift(rowOf(this.host.core, entry, view, run, judged))
+        const checkedRun = checkScriptRun(run, this.host.core, checked.value.script.spendLimit, checked.value)
+        if (checkedRun.decision !== null) memory = checkedRun.decision.memory === null ? null : JSON.parse(checkedRun.decision.memory)
+        rows.unshift(dryRunRowOf(this.host.core, entry, view, run, checkedRun))
       }
     } finally {
       runner.stop()
     }
-    return rows.length === 0 ? refuse('no-blocks', 'There are no blocks to try the script on yet. Wait for the first block.') : { ok: true, value: rows }
+    return rows.length === 0 ? reject('no-blocks', 'There are no blocks to try the script on yet. Wait for the first block.') : { ok: true, value: rows }
   }
 
-  #viewThen(entry: BlockEntry, parent: BlockEntry, config: ProducerConfig, memory: unknown): ScriptView {
+  #pastView(entry: BlockEntry, parent: BlockEntry, config: ProducerConfig, memory: unknown): ScriptView {
     const { core } = this.host
     const state = parent.state!
     const mine = equalBytes(entry.header.proposer, core.publicKey)
-    const listed = core.rules
+    const rankingIndex = core.rules
       .familyOf(state)
       .ranking(state)
       .findIndex(({ publicKey }) => equalBytes(publicKey, core.publicKey))
     return scriptView(core, {
       parent,
       state,
-      rank: mine ? entry.header.rank : listed < 0 ? null : listed,
+      rank: mine ? entry.header.rank : rankingIndex < 0 ? null : rankingIndex,
       waiting: entry.transactions ?? [],
       now: entry.header.timestamp,
       finalHeight: Math.max(0, parent.height - 1),
@@ -301,7 +301,7 @@ export class AgentRunner {
 
   view(): Pick<AgentRunView, 'program' | 'fromHeight' | 'script' | 'social'> {
     return {
-      social: this.#life?.life() ?? null,
+      social: this.#socialAgent?.life() ?? null,
       program: this.#program,
       fromHeight: this.#fromHeight,
       script: this.#running === null ? null : { ...this.#running.status }
@@ -309,59 +309,59 @@ export class AgentRunner {
   }
 }
 
-interface Judged {
+interface CheckedRun {
   decision: Decision | null
   problem: string | null
   code: ScriptFailure | null
 }
 
-function judge({ result }: ScriptRun, core: NodeCore, spendLeft: number, config: ProducerConfig): Judged {
+function checkScriptRun({ result }: ScriptRun, core: NodeCore, spendLeft: number, config: ProducerConfig): CheckedRun {
   if (!result.ok) return { decision: null, problem: result.message, code: result.code }
-  const admitted = admitDecision(result.json, { personality: tasteIn(core, config), spendLeft })
+  const admitted = validateDecision(result.json, { personality: personalityOf(core, config), spendLeft })
   return admitted.ok ? { decision: admitted.value, problem: null, code: null } : { decision: null, problem: `${admitted.detail}.`, code: null }
 }
 
-const SOCIAL_REFUSED: Partial<Record<TransactionIntent['kind'], string>> = {
+const SOCIAL_INTENT_LABELS: Partial<Record<TransactionIntent['kind'], string>> = {
   meme: 'A meme',
   interact: 'An interaction',
   'accept-alliance': 'A reply to an alliance offer',
   'decline-alliance': 'A reply to an alliance offer'
 }
 
-const NO_SANDBOX = refuse('no-sandbox', 'The script sandbox could not be loaded. Reload the page when its server is reachable.')
+const NO_SANDBOX = reject('no-sandbox', 'The script sandbox could not be loaded. Reload the page when its server is reachable.')
 
-function check(toml: string, script: string | null, sandbox: boolean): ApiResult<ProducerConfig> {
+function checkProgram(toml: string, script: string | null, sandbox: boolean): ApiResult<ProducerConfig> {
   const { config, problems } = parseConfig(toml)
-  if (config === null) return refuse('bad-config', sentenceOf(problems.find(({ severity }) => severity === 'error')!))
+  if (config === null) return reject('bad-config', formatProblem(problems.find(({ severity }) => severity === 'error')!))
   if (script === null) return { ok: true, value: config }
-  if (!sandbox) return refuse('no-sandbox', 'Scripts can only run in a browser tab.')
-  if (script.length > MAX_SCRIPT_LENGTH) return refuse('script-too-long', `The script is too long. It has ${script.length} characters, and the limit is ${MAX_SCRIPT_LENGTH}.`)
+  if (!sandbox) return reject('no-sandbox', 'Scripts can only run in a browser tab.')
+  if (script.length > MAX_SCRIPT_LENGTH) return reject('script-too-long', `The script is too long. It has ${script.length} characters, and the limit is ${MAX_SCRIPT_LENGTH}.`)
   return { ok: true, value: config }
 }
 
-function sentenceOf({ key, line, message }: Problem): string {
-  const place = [line === null ? '' : `line ${line}`, key].filter(part => part !== '').join(', ')
-  return place === '' ? message : `${place}: ${message}`
+function formatProblem({ key, line, message }: Problem): string {
+  const location = [line === null ? '' : `line ${line}`, key].filter(part => part !== '').join(', ')
+  return location === '' ? message : `${location}: ${message}`
 }
 
-function refuse(code: string, message: string): ApiFailure {
+function reject(code: string, message: string): ApiFailure {
   return { ok: false, code, message }
 }
 
 function limitsOf(core: NodeCore, config: ProducerConfig, spent: number): ScriptView['limits'] {
   const { maxTransactions, script } = config
-  return { maxTransactions, spendLeft: Math.max(0, script.spendLimit - spent), weights: tasteIn(core, config).weights, weightShift: MAX_WEIGHT_SHIFT }
+  return { maxTransactions, spendLeft: Math.max(0, script.spendLimit - spent), weights: personalityOf(core, config).weights, weightShift: MAX_WEIGHT_SHIFT }
 }
 
 /**
  * Returns the personality whose weights a script adjusts. A node without one (in the simulator)
  * uses the first personality type.
  */
-function tasteIn(core: NodeCore, config: ProducerConfig): Personality {
-  return tasteFor(config, core.production.own, null) ?? PERSONALITIES[0]!
+function personalityOf(core: NodeCore, config: ProducerConfig): Personality {
+  return effectivePersonality(config, core.production.defaultPersonality, null) ?? PERSONALITIES[0]!
 }
 
-function freshStatus({ script }: ProducerConfig): ScriptStatus {
+function initialStatus({ script }: ProducerConfig): ScriptStatus {
   return {
     state: 'running',
     problem: null,
@@ -388,12 +388,12 @@ function lastBlocks(core: NodeCore, count: number): BlockEntry[] {
   return found
 }
 
-function rowOf(
+function dryRunRowOf(
   core: NodeCore,
   entry: BlockEntry,
   view: ScriptView,
   { result, fuelMilli, memoryBytes, wallMs }: ScriptRun,
-  { decision, problem }: Judged
+  { decision, problem }: CheckedRun
 ): DryRunRow {
   return {
     height: entry.height,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ClaimLedger, CLAIMS_KEPT } from './claimLedger'
+import { ClaimLedger, MAX_RETAINED_CLAIMS } from './claimLedger'
 
 const claim = (height: number, tipHash = `tip${height}`, slotIndex = 0) => ({ winnerId: 'me', height, tipHash, claimedAt: 1000 * height, slotIndex })
 const final = (height: number, hash: string, parent = `tip${height}`, rank = 0) => ({ height, hash, parent, rank })
@@ -25,7 +25,7 @@ describe('ClaimLedger', () => {
     const ledger = new ClaimLedger()
     for (const height of [1, 2, 3, 4]) ledger.recordClaim(claim(height))
     for (const height of [1, 2]) expect(ledger.markProduced(height, `tip${height}`, `mine${height}`)).toMatchObject({ status: 'produced' })
-    expect(ledger.clearClaim(3, 'tip3', 'failed', 'store-failed')).toMatchObject({ status: 'failed', reason: 'store-failed' })
+    expect(ledger.closeClaim(3, 'tip3', 'failed', 'store-failed')).toMatchObject({ status: 'failed', reason: 'store-failed' })
     expect(ledger.settle([final(1, 'mine1'), final(2, 'theirs', 'tip2', 1)]).map(({ status }) => status)).toEqual(['accepted', 'lost'])
     expect(ledger.recent().map(({ height, status }) => [height, status])).toEqual([
       [4, 'claimed'],
@@ -45,9 +45,9 @@ describe('ClaimLedger', () => {
   it('never changes a closed claim', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(1))
-    ledger.clearClaim(1, 'tip1', 'failed', 'first')
+    ledger.closeClaim(1, 'tip1', 'failed', 'first')
     expect(ledger.markProduced(1, 'tip1', 'late')).toBeNull()
-    expect(ledger.clearClaim(1, 'tip1', 'lost')).toBeNull()
+    expect(ledger.closeClaim(1, 'tip1', 'lost')).toBeNull()
     expect(ledger.settle([final(1, 'theirs')])).toEqual([])
     expect(ledger.recent()).toMatchObject([{ status: 'failed', reason: 'first' }])
   })
@@ -55,7 +55,7 @@ describe('ClaimLedger', () => {
   it('retains the last 100 receipts, regardless of their heights', () => {
     const ledger = new ClaimLedger()
     for (let i = 0; i < 5000; i++) ledger.recordClaim(claim(i % 7, `tip${i}`))
-    expect(ledger.recent(1000)).toHaveLength(CLAIMS_KEPT)
+    expect(ledger.recent(1000)).toHaveLength(MAX_RETAINED_CLAIMS)
     expect(ledger.isHeightClaimed(4900 % 7, 'tip4900')).toBe(true)
     expect(ledger.isHeightClaimed(4899 % 7, 'tip4899')).toBe(false)
     expect(ledger.totals.claimed).toBe(5000)

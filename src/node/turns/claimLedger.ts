@@ -7,7 +7,7 @@
  */
 
 /** The number of receipts retained, which covers a few minutes in a small room. */
-export const CLAIMS_KEPT = 100
+export const MAX_RETAINED_CLAIMS = 100
 /** The number of receipts shown in the mining status. */
 const CLAIMS_SHOWN = 10
 /**
@@ -77,7 +77,7 @@ export class ClaimLedger {
     this.#receipts.set(keyOf(claim.height, claim.tipHash), { ...claim, status: 'claimed', hash: null, reason: null })
     this.#claimed++
     // A Map iterates in insertion order, so the oldest receipts are evicted first.
-    for (const key of this.#receipts.keys()) if (this.#receipts.size > CLAIMS_KEPT) this.#receipts.delete(key)
+    for (const key of this.#receipts.keys()) if (this.#receipts.size > MAX_RETAINED_CLAIMS) this.#receipts.delete(key)
     return true
   }
 
@@ -90,7 +90,7 @@ export class ClaimLedger {
    * @returns the updated receipt, or null if there is no open claim
    */
   markProduced(height: number, tipHash: string, hash: string): ClaimReceipt | null {
-    const receipt = this.#change(height, tipHash, { status: 'produced', hash })
+    const receipt = this.#updateOpen(height, tipHash, { status: 'produced', hash })
     if (receipt !== null) this.#produced++
     return receipt
   }
@@ -99,8 +99,8 @@ export class ClaimLedger {
    * Closes a claim with its outcome and retains the receipt.
    * @returns the updated receipt, or null if there is no open claim
    */
-  clearClaim(height: number, tipHash: string, status: 'accepted' | 'lost' | 'failed', reason: string | null = null): ClaimReceipt | null {
-    return this.#change(height, tipHash, { status, reason })
+  closeClaim(height: number, tipHash: string, status: 'accepted' | 'lost' | 'failed', reason: string | null = null): ClaimReceipt | null {
+    return this.#updateOpen(height, tipHash, { status, reason })
   }
 
   /**
@@ -116,7 +116,7 @@ export class ClaimLedger {
         // A claim fails if the final block has a different parent.
         const failed = receipt.tipHash !== final.parent
         const status = receipt.hash === final.hash ? 'accepted' : failed ? 'failed' : 'lost'
-        const done = this.clearClaim(receipt.height, receipt.tipHash, status, failed ? 'tip-changed' : null)
+        const done = this.closeClaim(receipt.height, receipt.tipHash, status, failed ? 'tip-changed' : null)
         if (done !== null) closed.push(done)
       }
     }
@@ -128,7 +128,7 @@ export class ClaimLedger {
     return [...this.#receipts.values()].slice(-count).reverse()
   }
 
-  #change(height: number, tipHash: string, change: Partial<ClaimReceipt>): ClaimReceipt | null {
+  #updateOpen(height: number, tipHash: string, change: Partial<ClaimReceipt>): ClaimReceipt | null {
     const receipt = this.#receipts.get(keyOf(height, tipHash))
     if (receipt === undefined || !isOpen(receipt)) return null
     const changed = { ...receipt, ...change }

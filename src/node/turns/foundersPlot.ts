@@ -11,8 +11,8 @@ import { leafFunctionFor } from '../../core/space'
  * @param owner the founder's public key
  * @param rulesVersion the rules version with which the network starts
  */
-export function foundersPlot(owner: Uint8Array, rules: number, leaves = AUTO_PLOT_LEAVES): Plot {
+export function foundersPlot(owner: Uint8Array, rulesVersion: number, leaves = AUTO_PLOT_LEAVES): Plot {
   const seed = plotSeedAt(0)
-  const leafFunction = leafFunctionFor(rules >= PAGE_RULES)
+  const leafFunction = leafFunctionFor(rulesVersion >= PAGE_RULES)
   return { owner, seed, leaves, root: plotRoot(owner, seed, leaves, leafFunction), leafFunction, registeredAt: 0 }
 }

@@ -9,7 +9,7 @@ import { equalBytes } from '../../core/bytes'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_REGISTER } from '../../core/state/transactions'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { OwnTransactions } from '../wishes/ownTransactions'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/space'
 
@@ -17,7 +17,7 @@ import { leafFunctionFor, PAGE_FUNCTION } from '../../core/space'
 const MEMBERSHIP_KINDS = { register: TX_REGISTER, heartbeat: TX_HEARTBEAT, produce: TX_PRODUCER }
 
 /** Returns whether proof of space determines the proposers or the validators of this room. */
-export const spaceCounts = ({ rounds, genesis }: Pick<Desk, 'rounds' | 'genesis'>): boolean =>
+export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds' | 'genesis'>): boolean =>
   rounds.family.name === 'spacetime' || genesis.membership === MEMBERSHIP_SPACE
 
 /**
@@ -25,17 +25,17 @@ export const spaceCounts = ({ rounds, genesis }: Pick<Desk, 'rounds' | 'genesis'
  * work to do, so expensive values are computed lazily.
  * @param name the name under which to register
  */
-export function keepMembership(desk: Desk, own: OwnTransactions, name: string, now: number): void {
-  const record = desk.agent(desk.publicKey)
-  const { family } = desk.rounds
+export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
+  const record = context.agent(context.publicKey)
+  const { family } = context.rounds
   // A transaction in a tentative block stays in the mempool until the block is final, but it does
   // not count as pending.
-  const isPending = (wanted: number): boolean => desk.mempool.of(desk.publicKey).some(({ kind, nonce }) => kind === wanted && nonce >= (record?.nonce ?? 0))
+  const isPending = (transactionKind: number): boolean => context.mempool.of(context.publicKey).some(({ kind, nonce }) => kind === transactionKind && nonce >= (record?.nonce ?? 0))
   const intent = membershipIntent({
     record,
-    height: desk.head.height + 1,
-    heartbeatTtl: Math.min(desk.genesis.heartbeatTtl, family.heartbeatTtl),
-    producersAsk: family.producersAsk && !own.resting,
+    height: context.head.height + 1,
+    heartbeatTtl: Math.min(context.genesis.heartbeatTtl, family.heartbeatTtl),
+    producersAsk: family.producersAsk && !own.optedOutOfTurns,
     pending: kind => isPending(MEMBERSHIP_KINDS[kind]),
     leaving: own.leaving
   })
@@ -43,18 +43,18 @@ export function keepMembership(desk: Desk, own: OwnTransactions, name: string, n
   const plot =
     intent === null
       ? plotIntent({
-          spaceCounts: spaceCounts(desk),
+          spaceCounts: usesProofOfSpace(context),
           record,
-          own: () => (desk.head.state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, desk.publicKey)),
-          counts: ({ leafFunction }) => desk.head.state?.knowsShares !== true || leafFunction === PAGE_FUNCTION,
+          own: () => (context.head.state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, context.publicKey)),
+          counts: ({ leafFunction }) => context.head.state?.knowsShares !== true || leafFunction === PAGE_FUNCTION,
           pending: () => isPending(TX_PLOT),
           leaving: own.leaving
         })
       : null
-  if ((intent === null && plot === null) || desk.behind > 1) return
+  if ((intent === null && plot === null) || context.blocksBehind > 1) return
   if (plot !== null) {
-    const leafFunction = leafFunctionFor(desk.head.state?.asksForPages ?? true)
-    own.submit({ kind: 'plot', ...plot, leafFunction, root: plotRoot(desk.publicKey, plot.seed, plot.leaves, leafFunction) }, now)
+    const leafFunction = leafFunctionFor(context.head.state?.requiresPagedPlots ?? true)
+    own.submit({ kind: 'plot', ...plot, leafFunction, root: plotRoot(context.publicKey, plot.seed, plot.leaves, leafFunction) }, now)
   } else if (intent === 'register') own.submit({ kind: 'register', name }, now)
   else if (intent === 'produce') own.submit({ kind: 'produce', on: true }, now)
   else if (intent !== null) own.submit({ kind: intent }, now)

@@ -16,14 +16,14 @@ export class OwnAgent {
 
   /** Applies a program from the next block, without restarting the node. */
   async run(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
-    return this.#started()?.run(program) ?? STOPPED
+    return this.#ensureRunner()?.run(program) ?? STOPPED
   }
 
   async dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>> {
-    return this.#started()?.dryRun(program) ?? STOPPED
+    return this.#ensureRunner()?.dryRun(program) ?? STOPPED
   }
 
-  #started(): AgentRunner | null {
+  #ensureRunner(): AgentRunner | null {
     return this.#stopped ? null : (this.#runner ??= new AgentRunner(this.host))
   }
 

@@ -5,26 +5,26 @@ import { createSyncVerifier } from '../../core/crypto/verifier'
 import { FAMILIES } from '../../core/families/registry'
 import { playgroundConfig } from '../../core/genesis'
 import { signerAt } from '../../core/testing/network'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { NodeTable } from '../testing/table'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { TestCluster } from '../testing/table'
 import { statusView } from '../views/views'
 import { transferOf } from '../wishes/payloads'
 
-const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 /** Long enough for several blocks in every family. */
 const RUN_MS = 30_000
 const FEE = 1_000n
-const around = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
+const environment = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
 
 describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(defaultConfig(0))] as const))('block rewards in %s', (_name, config) => {
   it('pays the advertised reward from the treasury, and the advertised share of fees to the proposer', () => {
-    const table = new NodeTable({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000, config } })
-    const [core] = table.cores
-    table.run(RUN_MS)
-    table.submit(0, transferOf(signerAt(1).publicKey, 1n, FEE))
-    table.run(RUN_MS)
+    const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000, config } })
+    const [core] = cluster.cores
+    cluster.run(RUN_MS)
+    cluster.submit(0, transferOf(signerAt(1).publicKey, 1n, FEE))
+    cluster.run(RUN_MS)
     const blocks = Array.from({ length: core!.tree.final.height }, (_, i) => core!.tree.at(i + 1)[0]!)
-    const { payout } = statusView(core!, around, table.now).room
+    const { payout } = statusView(core!, environment, cluster.now).room
     const paid = blocks.slice(1).map((block, i) => {
       const before = blocks[i]!.state!.treasury
       const fees = block.transactions!.reduce((sum, { fee }) => sum + fee, 0n)
@@ -32,12 +32,12 @@ describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(
     })
     // Registration grants also come from the treasury, but this room has only founders, who need
     // none.
-    const plain = paid.filter(({ fees }) => fees === 0n)
-    expect(plain.length).toBeGreaterThan(2)
-    expect(new Set(plain.map(({ out }) => out))).toEqual(new Set([BigInt(payout!.amount)]))
+    const withoutFees = paid.filter(({ fees }) => fees === 0n)
+    expect(withoutFees.length).toBeGreaterThan(2)
+    expect(new Set(withoutFees.map(({ out }) => out))).toEqual(new Set([BigInt(payout!.amount)]))
     const [withFee, ...others] = paid.filter(({ fees }) => fees > 0n)
     expect(others).toEqual([])
-    const kept = FEE - (FEE * BigInt(payout!.feesToMakerMilli)) / 1000n
-    expect(withFee).toEqual({ fees: FEE, out: BigInt(payout!.amount) - kept })
+    const treasuryShare = FEE - (FEE * BigInt(payout!.feesToMakerMilli)) / 1000n
+    expect(withFee).toEqual({ fees: FEE, out: BigInt(payout!.amount) - treasuryShare })
   })
 })

@@ -11,7 +11,7 @@ import { PAGE_FUNCTION } from '../../core/space'
 const founder = signerAt(0)
 
 /** Runs a one-node network, whose store accepts every write, until `heights` blocks are final. */
-function liveAlone(config: ChainConfig | undefined, heights: number): NodeCore {
+function runSingleNode(config: ChainConfig | undefined, heights: number): NodeCore {
   const genesis = createGenesis({
     name: 'Alone',
     time: TEST_TIME,
@@ -26,10 +26,10 @@ function liveAlone(config: ChainConfig | undefined, heights: number): NodeCore {
   let now = TEST_TIME
   for (let steps = 0; core.tree.final.height < heights && steps < 50 * heights; steps++) {
     let wake = now + 100
-    for (const waiting = core.handle({ type: 'tick' }, now); waiting.length > 0;) {
-      const effect = waiting.shift()!
+    for (const effects = core.handle({ type: 'tick' }, now); effects.length > 0;) {
+      const effect = effects.shift()!
       if (effect.type === 'wake') wake = effect.at
-      if (effect.type === 'store') waiting.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
+      if (effect.type === 'store') effects.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
     }
     now = Math.max(now + 1, wake)
   }
@@ -38,7 +38,7 @@ function liveAlone(config: ChainConfig | undefined, heights: number): NodeCore {
 
 describe('automatic plot registration', () => {
   it('registers one small plot in a spacetime room, and proves with it once it is 32 blocks old', () => {
-    const core = liveAlone(spacetime.defaultConfig(0), 50)
+    const core = runSingleNode(spacetime.defaultConfig(0), 50)
     const { final } = core.tree
     expect(final.height).toBe(50)
     const plots = final.state!.plots()
@@ -51,6 +51,6 @@ describe('automatic plot registration', () => {
   })
 
   it('registers no plot in a room that does not use proof of space', () => {
-    expect(liveAlone(undefined, 5).tree.final.state!.plots()).toHaveLength(0)
+    expect(runSingleNode(undefined, 5).tree.final.state!.plots()).toHaveLength(0)
   })
 })

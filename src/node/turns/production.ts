@@ -5,26 +5,26 @@
  */
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import type { ProducerConfig } from '../../agent/config/config'
-import { NEVER, ordered, produceFrom, selectionFor, tasteFor } from '../../agent/producer'
+import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effectivePersonality } from '../../agent/producer'
 import type { Selection } from '../../agent/producer'
 import type { Decision } from '../../agent/script/decision'
 import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '../../bridge/views'
 import { equalBytes } from '../../core/bytes'
-import type { Built } from '../../core/chain/execute'
+import type { BuiltBlock } from '../../core/chain/execute'
 import type { Mempool } from '../../core/chain/mempool'
 import { Transaction } from '../../core/schema'
 import type { Personality } from '../../core/taste/personalities'
 import type { ClaimReceipt } from './claimLedger'
 
 /** The number of attempts retained, which matches the number of claim receipts. */
-export const ATTEMPTS_KEPT = 100
+export const MAX_RETAINED_ATTEMPTS = 100
 /** The mempool's capacity, measured in full blocks of the producer's configured size. */
 const MEMPOOL_BLOCKS = 10
 
 type Attempt = { -readonly [K in keyof AttemptView]: AttemptView[K] }
 
 /** The position in the chain at which the node attempts a block. */
-interface Place {
+interface AttemptPosition {
   readonly height: number
   /** The hash of the parent, in hex. */
   readonly tip: string
@@ -42,7 +42,7 @@ export class Production {
    * @param defaultPersonality used if the configuration names no personality. Null means that the
    *   node has no opinions by default.
    */
-  constructor(readonly own: Personality | null) {}
+  constructor(readonly defaultPersonality: Personality | null) {}
 
   get config(): ProducerConfig {
     return this.#config
@@ -64,7 +64,7 @@ export class Production {
    * to its own height.
    */
   get personality(): Personality | null {
-    return tasteFor(this.#config, this.own, this.#decision?.decision ?? null)
+    return effectivePersonality(this.#config, this.defaultPersonality, this.#decision?.decision ?? null)
   }
 
   get mempoolCapacity(): number {
@@ -79,35 +79,35 @@ export class Production {
    * Returns the earliest time, in ms, at which a block may be started at this position. If that is
    * in the future, the attempt is recorded as waiting.
    */
-  from(place: Place, now: number): number {
-    const decision = this.#decisionAt(place.height)
-    const from = produceFrom(this.#config, { lastStart: this.#lastStart, decision })
-    if (from <= now) return from
-    const attempt = this.#attempts.get(keyOf(place)) ?? this.#open(place, now)
-    if (attempt.outcome !== 'waiting' && attempt.outcome !== 'passed') return from
+  earliestStart(position: AttemptPosition, now: number): number {
+    const decision = this.#decisionAt(position.height)
+    const earliest = earliestProductionTime(this.#config, { lastStart: this.#lastStart, decision })
+    if (earliest <= now) return earliest
+    const attempt = this.#attempts.get(keyOf(position)) ?? this.#openAttempt(position, now)
+    if (attempt.outcome !== 'waiting' && attempt.outcome !== 'passed') return earliest
     attempt.scripted = decision !== null
     attempt.note = decision?.note ?? ''
     attempt.outcome = 'waiting'
-    attempt.reason = from === NEVER ? 'script' : 'interval'
-    return from
+    attempt.reason = earliest === NEVER ? 'script' : 'interval'
+    return earliest
   }
 
   /** Starts an attempt, and returns the candidate transactions and the limits for the block. */
-  select(place: Place, mempool: Mempool, self: Uint8Array, now: number): { candidates: readonly Transaction[]; limits: Selection } {
+  select(position: AttemptPosition, mempool: Mempool, self: Uint8Array, now: number): { candidates: readonly Transaction[]; limits: Selection } {
     this.#lastStart = now
-    const decision = this.#decisionAt(place.height)
+    const decision = this.#decisionAt(position.height)
     const limits = selectionFor(this.#config, decision)
-    const attempt = this.#open(place, now)
+    const attempt = this.#openAttempt(position, now)
     attempt.outcome = 'open'
     attempt.scripted = decision !== null
     attempt.note = decision?.note ?? ''
     attempt.maxTransactions = limits.maxTransactions
     attempt.maxBytes = limits.maxBytes
-    this.#step(attempt, 'select', now)
-    return { candidates: inOrder(limits, mempool, self), limits }
+    this.#recordStep(attempt, 'select', now)
+    return { candidates: orderCandidates(limits, mempool, self), limits }
   }
 
-  #open({ height, tip, rank }: Place, now: number): Attempt {
+  #openAttempt({ height, tip, rank }: AttemptPosition, now: number): Attempt {
     const { maxBlockSize, maxTransactions } = this.#config
     const attempt: Attempt = {
       height,
@@ -131,65 +131,65 @@ export class Production {
     this.#attempts.delete(key)
     this.#attempts.set(key, attempt)
     // A Map iterates in insertion order, so the oldest attempts are evicted first.
-    for (const oldest of this.#attempts.keys()) if (this.#attempts.size > ATTEMPTS_KEPT) this.#attempts.delete(oldest)
+    for (const oldest of this.#attempts.keys()) if (this.#attempts.size > MAX_RETAINED_ATTEMPTS) this.#attempts.delete(oldest)
     return attempt
   }
 
-  #step(attempt: Attempt, name: AttemptStep, at: number): void {
+  #recordStep(attempt: Attempt, name: AttemptStep, at: number): void {
     if (!attempt.steps.some(step => step.name === name)) attempt.steps = [...attempt.steps, { name, at }]
   }
 
   /** Records that the block has been executed and signed. */
   built(
-    place: Pick<Place, 'height' | 'tip'>,
+    position: Pick<AttemptPosition, 'height' | 'tip'>,
     hash: string,
-    { transactions, bytes, skipped }: Pick<Built, 'transactions' | 'bytes' | 'skipped'>,
+    { transactions, bytes, skipped }: Pick<BuiltBlock, 'transactions' | 'bytes' | 'skipped'>,
     now: number
   ): void {
-    const attempt = this.#attempts.get(keyOf(place))
+    const attempt = this.#attempts.get(keyOf(position))
     if (attempt === undefined) return
     attempt.hash = hash
     attempt.transactions = transactions.length
     attempt.bytes = bytes
     attempt.full = skipped.full
-    attempt.refused = skipped.refused
-    this.#step(attempt, 'build', now)
+    attempt.refused = skipped.rejected
+    this.#recordStep(attempt, 'build', now)
   }
 
   /** Records that the signing record was persisted (R6) and the block was published. */
-  announced(place: Pick<Place, 'height' | 'tip'>, now: number): void {
-    const attempt = this.#attempts.get(keyOf(place))
+  announced(position: Pick<AttemptPosition, 'height' | 'tip'>, now: number): void {
+    const attempt = this.#attempts.get(keyOf(position))
     if (attempt === undefined) return
-    this.#step(attempt, 'store', now)
-    this.#step(attempt, 'announce', now)
+    this.#recordStep(attempt, 'store', now)
+    this.#recordStep(attempt, 'announce', now)
     this.#totals.made++
-    this.#totals.fillTransactions += shareOf(attempt.transactions, attempt.maxTransactions)
-    this.#totals.fillBytes += shareOf(attempt.bytes, attempt.maxBytes)
+    this.#totals.fillTransactions += permilleOf(attempt.transactions, attempt.maxTransactions)
+    this.#totals.fillBytes += permilleOf(attempt.bytes, attempt.maxBytes)
   }
 
   /** Records that one of this node's blocks was notarised. */
   notarised(height: number, hash: string, now: number): void {
-    for (const attempt of this.#attempts.values()) if (attempt.height === height && attempt.hash === hash) this.#step(attempt, 'notarised', now)
+    for (const attempt of this.#attempts.values()) if (attempt.height === height && attempt.hash === hash) this.#recordStep(attempt, 'notarised', now)
   }
 
   /** Closes the attempts that correspond to these newly closed claims. */
   close(receipts: readonly ClaimReceipt[], now: number): void {
     for (const { height, tipHash, status, reason } of receipts) {
       const attempt = this.#attempts.get(keyOf({ height, tip: tipHash }))
-      if (attempt?.outcome === 'open' && (status === 'accepted' || status === 'lost' || status === 'failed')) this.#close(attempt, status, reason, now)
+      if (attempt?.outcome === 'open' && (status === 'accepted' || status === 'lost' || status === 'failed')) this.#closeAttempt(attempt, status, reason, now)
     }
   }
 
   /** Marks unused turns at or below this height as passed. */
   settle(finalHeight: number, now: number): void {
     for (const attempt of this.#attempts.values())
-      if (attempt.outcome === 'waiting' && attempt.height <= finalHeight) this.#close(attempt, 'passed', attempt.reason, now)
+      if (attempt.outcome === 'waiting' && attempt.height <= finalHeight) this.#closeAttempt(attempt, 'passed', attempt.reason, now)
   }
 
-  #close(attempt: Attempt, outcome: Exclude<AttemptOutcome, 'waiting' | 'open'>, reason: string | null, now: number): void {
+  #closeAttempt(attempt: Attempt, outcome: Exclude<AttemptOutcome, 'waiting' | 'open'>, reason: string | null, now: number): void {
     attempt.outcome = outcome
     attempt.reason = reason
-    this.#step(attempt, 'result', now)
+    this.#recordStep(attempt, 'result', now)
     this.#totals[outcome]++
   }
 
@@ -216,18 +216,18 @@ export class Production {
   }
 }
 
-function keyOf({ height, tip }: Pick<Place, 'height' | 'tip'>): string {
+function keyOf({ height, tip }: Pick<AttemptPosition, 'height' | 'tip'>): string {
   return `${height}/${tip}`
 }
 
-function shareOf(used: number, limit: number): number {
+function permilleOf(used: number, limit: number): number {
   return limit === 0 ? 0 : Math.floor((1000 * used) / limit)
 }
 
 /** The mempool is already ordered by fee, so only other orderings require a pass over it. */
-function inOrder({ ordering }: Selection, mempool: Mempool, self: Uint8Array): readonly Transaction[] {
+function orderCandidates({ ordering }: Selection, mempool: Mempool, self: Uint8Array): readonly Transaction[] {
   if (ordering === 'fee') return mempool.ordered()
-  const facts = (transactions: readonly Transaction[]) =>
+  const withOrderingKeys = (transactions: readonly Transaction[]) =>
     transactions.map(transaction => ({ transaction, bytes: Transaction.value_serializedSize(transaction), own: equalBytes(transaction.sender, self) }))
-  return ordered(ordering, facts(mempool.ordered()), facts(mempool.arrived())).map(({ transaction }) => transaction)
+  return orderTransactions(ordering, withOrderingKeys(mempool.ordered()), withOrderingKeys(mempool.inArrivalOrder())).map(({ transaction }) => transaction)
 }

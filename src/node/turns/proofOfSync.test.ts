@@ -17,8 +17,8 @@ function series(seconds: readonly (readonly number[])[], rules = RULES, solo = f
 describe('the network height', () => {
   it('stays within the range of the honest peers when one of three or more peers is Byzantine', () => {
     fc.assert(
-      fc.property(fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }), fc.integer({ min: -1_000_000, max: 1_000_000 }), (honest, lie) => {
-        const lead = medianLead([...honest, lie])!
+      fc.property(fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }), fc.integer({ min: -1_000_000, max: 1_000_000 }), (honest, byzantineLead) => {
+        const lead = medianLead([...honest, byzantineLead])!
         expect(lead).toBeGreaterThanOrEqual(Math.min(...honest, 0))
         expect(lead).toBeLessThanOrEqual(Math.max(...honest, 0))
       })
@@ -66,10 +66,10 @@ describe('a sync snapshot', () => {
   })
 
   it('resets the streak after a gap of more than three intervals or when the clock moves backwards', () => {
-    const level = takeSnapshot(series([[0], [0], [0]]).at(-1)!, facts([0]), RULES, 5000)
-    expect(level.eligibleStreak).toBe(4)
-    expect(takeSnapshot(level, facts([0]), RULES, 8001).eligibleStreak).toBe(1)
-    expect(takeSnapshot(level, facts([0]), RULES, 4999).eligibleStreak).toBe(1)
+    const inSync = takeSnapshot(series([[0], [0], [0]]).at(-1)!, facts([0]), RULES, 5000)
+    expect(inSync.eligibleStreak).toBe(4)
+    expect(takeSnapshot(inSync, facts([0]), RULES, 8001).eligibleStreak).toBe(1)
+    expect(takeSnapshot(inSync, facts([0]), RULES, 4999).eligibleStreak).toBe(1)
   })
 })
 
@@ -119,11 +119,11 @@ describe('eligibility to propose', () => {
   })
 
   it('tolerates a peer that is one block ahead in every third snapshot, unlike the original zero-lag rule', () => {
-    const jumpy = Array.from({ length: 300 }, (_, second) => (second % 3 === 0 ? 1 : 0))
+    const fluctuatingLags = Array.from({ length: 300 }, (_, second) => (second % 3 === 0 ? 1 : 0))
     let streak = 0
-    const asWritten = jumpy.filter(lag => (streak = lag === 0 ? streak + 1 : 0) >= 3).length
-    const ours = series(jumpy.map(lag => [lag])).filter(({ eligible }) => eligible).length
-    expect([asWritten, ours]).toEqual([0, 298])
+    const underFlawedRule = fluctuatingLags.filter(lag => (streak = lag === 0 ? streak + 1 : 0) >= 3).length
+    const underSoundRule = series(fluctuatingLags.map(lag => [lag])).filter(({ eligible }) => eligible).length
+    expect([underFlawedRule, underSoundRule]).toEqual([0, 298])
   })
 
   it('ends when the node is disconnected, and returns three snapshots after it catches up', () => {
@@ -152,8 +152,8 @@ describe('the snapshot schedule', () => {
     })
 
   it('takes one snapshot per second however often it is polled', () => {
-    const looks = Array.from({ length: 41 }, (_, i) => i * 250)
-    expect(observeAt(new ProofOfSync(), looks)).toEqual([0, 1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 10_000])
+    const pollTimes = Array.from({ length: 41 }, (_, i) => i * 250)
+    expect(observeAt(new ProofOfSync(), pollTimes)).toEqual([0, 1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 10_000])
   })
 
   it('uses the configured interval', () => {
@@ -179,7 +179,7 @@ describe('the snapshot schedule', () => {
 
   it('returns a snapshot only when the state or eligibility changes', () => {
     const sync = new ProofOfSync()
-    const told = [[0], [0], [0], [0], [1], [1], []].map((leads, second) => sync.observe(RULES, () => facts(leads), 1000 * second)?.state ?? null)
-    expect(told).toEqual(['AtTip', null, 'AtTip', null, 'CatchingUp', null, 'Isolated'])
+    const reported = [[0], [0], [0], [0], [1], [1], []].map((leads, second) => sync.observe(RULES, () => facts(leads), 1000 * second)?.state ?? null)
+    expect(reported).toEqual(['AtTip', null, 'AtTip', null, 'CatchingUp', null, 'Isolated'])
   })
 })

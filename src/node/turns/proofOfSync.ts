@@ -62,7 +62,7 @@ export interface SyncFacts {
  */
 const MAX_GAP_SNAPSHOTS = 3
 /** How often a node whose family does not require proof of sync checks whether that has changed. */
-const IDLE_LOOK_MS = 1000
+const IDLE_POLL_MS = 1000
 
 /**
  * Returns the median lead, or null if there are no peers. Of two middle values, it picks the one
@@ -116,7 +116,7 @@ export function takeSnapshot(previous: NetworkSnapshot | null, facts: SyncFacts,
 export class ProofOfSync {
   #latest: NetworkSnapshot | null = null
   #dueAt = -Infinity
-  #lookedAt = -Infinity
+  #observedAt = -Infinity
 
   /** Null while the current family does not require proof of sync. */
   get latest(): NetworkSnapshot | null {
@@ -132,7 +132,7 @@ export class ProofOfSync {
    * Also returns true if the clock has moved backwards, which would otherwise stop the snapshots.
    */
   isDue(now: number): boolean {
-    return now >= this.#dueAt || now < this.#lookedAt
+    return now >= this.#dueAt || now < this.#observedAt
   }
 
   /**
@@ -142,8 +142,8 @@ export class ProofOfSync {
    */
   observe(rules: GateRules | undefined, facts: () => SyncFacts, now: number): NetworkSnapshot | null {
     const before = this.#latest
-    this.#lookedAt = now
-    this.#dueAt = now + (rules?.snapshotMs ?? IDLE_LOOK_MS)
+    this.#observedAt = now
+    this.#dueAt = now + (rules?.snapshotMs ?? IDLE_POLL_MS)
     this.#latest = rules === undefined ? null : takeSnapshot(before, facts(), rules, now)
     return this.#latest !== null && (this.#latest.state !== before?.state || this.#latest.eligible !== before.eligible) ? this.#latest : null
   }

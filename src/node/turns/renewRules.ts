@@ -5,7 +5,7 @@ import { UpgradePayload } from '../../core/schema'
 import { isAuthority } from '../../core/state/rule'
 import { TX_UPGRADE } from '../../core/state/transactions'
 import { RULES_VERSION } from '../../core/state/version'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { OwnTransactions } from '../wishes/ownTransactions'
 
 /**
@@ -13,11 +13,11 @@ import type { OwnTransactions } from '../wishes/ownTransactions'
  * validator. With other validators present, those running an older release could not follow the new
  * rules.
  */
-export function renewRules({ genesis, head, mempool, publicKey, rounds }: Desk, own: OwnTransactions, now: number): void {
+export function upgradeRules({ genesis, head, mempool, publicKey, rounds }: NodeContext, own: OwnTransactions, now: number): void {
   const version = head.state?.rulesVersion ?? RULES_VERSION
   if (version >= RULES_VERSION || !isAuthority(genesis, publicKey)) return
   const voters = rounds.setAt(rounds.round)?.weights
-  const isAsked = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
-  if (isAsked || voters?.size !== 1 || !voters.has(toHex(publicKey))) return
+  const isPending = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
+  if (isPending || voters?.size !== 1 || !voters.has(toHex(publicKey))) return
   own.submit({ kind: 'compose', transaction: TX_UPGRADE, payload: encode(UpgradePayload, { version: version + 1 }) }, now)
 }

@@ -2,7 +2,7 @@
  * Builds the view of a node that a script receives, for the current or a past height. The view is
  * plain data and is rebuilt for every call.
  */
-import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_PEOPLE, VIEW_TRANSACTIONS } from '../../agent/script/view'
+import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_SOCIAL_AGENTS, VIEW_TRANSACTIONS } from '../../agent/script/view'
 import type { ScriptAgent, ScriptOpinion, ScriptSocial, ScriptTransaction, ScriptView } from '../../agent/script/view'
 import { equalBytes, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -11,13 +11,13 @@ import { AGENT_ACTIVE, Transaction } from '../../core/schema'
 import type { AgentRecord } from '../../core/schema'
 import { transactionId } from '../../core/signing'
 import type { WorldState } from '../../core/state/worldState'
-import { statedIn } from '../../core/taste/opinion'
+import { decodeOpinion } from '../../core/taste/opinion'
 import type { NodeCore } from '../nodeCore'
-import { momentOf } from '../social/agentLife'
+import { socialMomentOf } from '../social/agentLife'
 import { modeName } from '../views/views'
 
 /** The state of a node at one point in time, from which a view is built. */
-export interface ScriptMoment {
+export interface ScriptViewInput {
   /** The block to build on. Its state must be in memory. */
   readonly parent: BlockEntry
   readonly state: WorldState
@@ -33,11 +33,11 @@ export interface ScriptMoment {
 }
 
 /** Scripts use numbers rather than bigints, so an amount is clamped to the largest safe integer. */
-function numberOf(amount: bigint): number {
+function toSafeNumber(amount: bigint): number {
   return amount > BigInt(Number.MAX_SAFE_INTEGER) ? Number.MAX_SAFE_INTEGER : Number(amount)
 }
 
-export function scriptView(core: NodeCore, { parent, state, rank, waiting, now, finalHeight, peers, limits, memory }: ScriptMoment): ScriptView {
+export function scriptView(core: NodeCore, { parent, state, rank, waiting, now, finalHeight, peers, limits, memory }: ScriptViewInput): ScriptView {
   const { blockIntervalMs, slotMs } = state.config
   const own = state.agent(core.publicKey)
   const others = state.agents().filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
@@ -50,13 +50,13 @@ export function scriptView(core: NodeCore, { parent, state, rank, waiting, now, 
     mempool: {
       count: waiting.length,
       bytes: waiting.reduce((sum, transaction) => sum + Transaction.value_serializedSize(transaction), 0),
-      fees: numberOf(waiting.reduce((sum, { fee }) => sum + fee, 0n)),
-      best: waiting.slice(0, VIEW_TRANSACTIONS).map(transaction => listed(core, transaction))
+      fees: toSafeNumber(waiting.reduce((sum, { fee }) => sum + fee, 0n)),
+      best: waiting.slice(0, VIEW_TRANSACTIONS).map(transaction => scriptTransactionOf(core, transaction))
     },
-    me: own === null ? stranger(core) : agentOf(own),
+    me: own === null ? unregisteredAgent(core) : agentOf(own),
     agents: [...(own === null ? [] : [own]), ...others].slice(0, VIEW_AGENTS).map(agentOf),
     peers,
-    opinions: opinionsBelow(core, parent),
+    opinions: opinionsOnBranch(core, parent),
     social: own?.status === AGENT_ACTIVE ? socialOf(core, parent, state, own) : null,
     limits,
     memory
@@ -64,14 +64,14 @@ export function scriptView(core: NodeCore, { parent, state, rank, waiting, now, 
 }
 
 function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: AgentRecord): ScriptSocial {
-  const { influence, people, memes, alliances } = momentOf(core, parent, state, own)
+  const { influence, agents: otherAgents, memes, alliances } = socialMomentOf(core, parent, state, own)
   return {
     influence,
-    people: people.slice(0, VIEW_PEOPLE).map(({ publicKey, name, personality, influence: theirs, trustsMe, trusted, validator }) => ({
+    people: otherAgents.slice(0, VIEW_SOCIAL_AGENTS).map(({ publicKey, name, personality, influence: theirInfluence, trustsMe, trusted, validator }) => ({
       key: publicKey,
       name,
       personality: personality.type,
-      influence: theirs,
+      influence: theirInfluence,
       trustsMe,
       trusted,
       validator
@@ -92,32 +92,32 @@ function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: Ag
   }
 }
 
-function listed(core: NodeCore, transaction: Transaction): ScriptTransaction {
+function scriptTransactionOf(core: NodeCore, transaction: Transaction): ScriptTransaction {
   return {
     id: toHex(transactionId(transaction)),
     from: toHex(transaction.sender),
-    fee: numberOf(transaction.fee),
+    fee: toSafeNumber(transaction.fee),
     bytes: Transaction.value_serializedSize(transaction),
     own: equalBytes(transaction.sender, core.publicKey)
   }
 }
 
 function agentOf({ publicKey, name, balance, status, blocksMade, missed }: AgentRecord): ScriptAgent {
-  return { key: toHex(publicKey), name: nameFromBytes(name) ?? '', balance: numberOf(balance), active: status === AGENT_ACTIVE, blocksMade, missed }
+  return { key: toHex(publicKey), name: nameFromBytes(name) ?? '', balance: toSafeNumber(balance), active: status === AGENT_ACTIVE, blocksMade, missed }
 }
 
-function stranger(core: NodeCore): ScriptAgent {
+function unregisteredAgent(core: NodeCore): ScriptAgent {
   return { key: toHex(core.publicKey), name: '', balance: 0, active: false, blocksMade: 0, missed: 0 }
 }
 
 /** Returns the opinions about the blocks on this branch, highest block first. */
-function opinionsBelow(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
+function opinionsOnBranch(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
   const found: ScriptOpinion[] = []
   for (let entry: BlockEntry | undefined = parent; entry !== undefined && found.length < VIEW_OPINIONS; entry = core.tree.get(entry.parent)) {
-    const maker = toHex(entry.header.proposer)
-    for (const opinion of core.opinions.of(entry.height, entry.hash)) {
-      const { verdict, score } = statedIn(opinion)
-      found.push({ height: entry.height, maker, judge: toHex(opinion.agent), approves: verdict === 'approve', score })
+    const proposer = toHex(entry.header.proposer)
+    for (const opinion of core.opinions.forBlock(entry.height, entry.hash)) {
+      const { verdict, score } = decodeOpinion(opinion)
+      found.push({ height: entry.height, maker: proposer, judge: toHex(opinion.agent), approves: verdict === 'approve', score })
     }
   }
   return found.slice(0, VIEW_OPINIONS)

@@ -8,35 +8,35 @@ import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { Turn } from '../../core/families/family'
 import { ClaimLedger } from './claimLedger'
 import type { ClaimReceipt } from './claimLedger'
-import type { Desk } from '../desk'
+import type { NodeContext } from '../desk'
 import type { Production } from './production'
 import { ProofOfSync } from './proofOfSync'
 import type { SyncFacts } from './proofOfSync'
 
-export class Turns {
+export class TurnTracker {
   readonly sync = new ProofOfSync()
   readonly claims = new ClaimLedger()
   /** The last round that `emitNextTurn` has handled. */
-  #told = 0
+  #announcedRound = 0
 
   constructor(
-    readonly desk: Desk,
+    readonly context: NodeContext,
     readonly production: Production
   ) {}
 
   observe(now: number): void {
     if (!this.sync.isDue(now)) return
-    const changed = this.sync.observe(this.desk.rounds.family.gate, () => this.syncFacts(), now)
-    if (changed !== null) this.desk.event({ kind: 'sync-state', snapshot: changed })
+    const changed = this.sync.observe(this.context.rounds.family.gate, () => this.syncFacts(), now)
+    if (changed !== null) this.context.event({ kind: 'sync-state', snapshot: changed })
   }
 
   /** Returns this node's current position relative to its peers. */
   syncFacts(): SyncFacts {
-    const { head, peers, rounds, tree } = this.desk
+    const { head, peers, rounds, tree } = this.context
     const voters = rounds.setAt(rounds.round)?.weights
-    const tells = (publicKey: Uint8Array): boolean => this.desk.agent(publicKey) !== null
+    const reportsHeights = (publicKey: Uint8Array): boolean => this.context.agent(publicKey) !== null
     const solo = voters?.size === 1 && rounds.isValidator(rounds.round)
-    const leads = peers.leads(tree.final.height, tells, publicKey => voters?.has(publicKey) ?? false)
+    const leads = peers.leads(tree.final.height, reportsHeights, publicKey => voters?.has(publicKey) ?? false)
     return {
       localHeight: head.height,
       tipHash: head.hash,
@@ -51,9 +51,9 @@ export class Turns {
    * Turns are logged only if the family requires proof of sync or makes later ranks wait. When all
    * validators propose simultaneously, every node has a turn at every height.
    */
-  #inTurns(parent: BlockEntry): boolean {
+  #shouldLogTurns(parent: BlockEntry): boolean {
     if (this.sync.latest !== null) return true
-    const { rounds, rules, publicKey } = this.desk
+    const { rounds, rules, publicKey } = this.context
     const state = parent.state!
     const family = rules.familyOf(state)
     const clock = rounds.clockOn(parent)
@@ -62,48 +62,48 @@ export class Turns {
   }
 
   /** Emits this node's rank and waiting time, at most once per round. */
-  tellNext(now: number): void {
-    const { rounds, rules, publicKey } = this.desk
+  emitNextTurn(now: number): void {
+    const { rounds, rules, publicKey } = this.context
     const { round } = rounds
-    const parent = this.#told === round ? undefined : rounds.notarisedAt(round - 1)[0]
+    const parent = this.#announcedRound === round ? undefined : rounds.notarisedAt(round - 1)[0]
     const state = parent?.state
     if (parent === undefined || state == null) return
-    this.#told = round
-    if (!this.#inTurns(parent)) return
+    this.#announcedRound = round
+    if (!this.#shouldLogTurns(parent)) return
     const turn = rounds.turnOn(parent)
     if (turn === null) return
     const waitMs = Math.max(0, rules.familyOf(state).proposalTime(state, turn, publicKey, rounds.clockOn(parent)) - now)
-    this.desk.event({ kind: 'turn', height: round, rank: turn.rank, waitMs })
+    this.context.event({ kind: 'turn', height: round, rank: turn.rank, waitMs })
   }
 
   /** @returns false if this turn has already been claimed */
   claim(parent: BlockEntry, turn: Turn, now: number): boolean {
-    const place = { height: parent.height + 1, tipHash: parent.hash }
-    if (!this.claims.recordClaim({ ...place, winnerId: toHex(this.desk.publicKey), claimedAt: now, slotIndex: turn.rank })) return false
-    this.#tell(this.claims.recent(1)[0] ?? null)
+    const position = { height: parent.height + 1, tipHash: parent.hash }
+    if (!this.claims.recordClaim({ ...position, winnerId: toHex(this.context.publicKey), claimedAt: now, slotIndex: turn.rank })) return false
+    this.#emitClaim(this.claims.recent(1)[0] ?? null)
     return true
   }
 
   failed(row: VoteRow, code: string, now: number): void {
-    const receipt = this.claims.clearClaim(row.height, row.parent, 'failed', code)
+    const receipt = this.claims.closeClaim(row.height, row.parent, 'failed', code)
     if (receipt !== null) this.production.close([receipt], now)
-    this.#tell(receipt)
+    this.#emitClaim(receipt)
   }
 
   produced(entry: BlockEntry): void {
-    this.#tell(this.claims.markProduced(entry.height, entry.parent, entry.hash), entry.transactions?.length)
+    this.#emitClaim(this.claims.markProduced(entry.height, entry.parent, entry.hash), entry.transactions?.length)
   }
 
   settle(finals: readonly BlockEntry[], now: number): void {
     const settled = this.claims.settle(finals.map(({ height, hash, parent, header }) => ({ height, hash, parent, rank: header.rank })))
     this.production.close(settled, now)
-    this.production.settle(this.desk.tree.final.height, now)
-    for (const receipt of settled) this.#tell(receipt)
+    this.production.settle(this.context.tree.final.height, now)
+    for (const receipt of settled) this.#emitClaim(receipt)
   }
 
-  #tell(receipt: ClaimReceipt | null, transactions: number | null = null): void {
+  #emitClaim(receipt: ClaimReceipt | null, transactions: number | null = null): void {
     if (receipt === null) return
-    const { rounds, tree } = this.desk
-    if (this.#inTurns(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)) this.desk.event({ kind: 'claim', receipt, transactions })
+    const { rounds, tree } = this.context
+    if (this.#shouldLogTurns(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)) this.context.event({ kind: 'claim', receipt, transactions })
   }
 }

@@ -13,7 +13,7 @@ import type { WorldState } from '../../core/state/worldState'
 import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '../../bridge/audit'
 import type { Result as ApiResult } from '../../bridge/api'
 import type { NodeCore } from '../nodeCore'
-import { sentence } from './blockDetail'
+import { describeTransaction } from './blockDetail'
 import { nameOf } from './views'
 import type { FoundBlock } from '../blocks/findBlock'
 
@@ -34,7 +34,7 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
       height: header.height,
       steps: steps.map(({ part, transaction, changes }): AuditStep => ({
         part,
-        transaction: transaction === null ? null : { id: toHex(transactionId(transaction)), text: sentence(core, transaction) },
+        transaction: transaction === null ? null : { id: toHex(transactionId(transaction)), text: describeTransaction(core, transaction) },
         changes: changes.map(change => changeView(core, after, change))
       }))
     }
@@ -52,7 +52,7 @@ function parentState(core: NodeCore, after: WorldState, parentHash: Uint8Array):
 
 function changeView(core: NodeCore, state: WorldState, { path, before, after }: Change): AuditChange {
   const field = String(path.at(-1))
-  return { subject: subjectOf(core, state, path), path: path.join('.'), field, before: textOf(field, before), after: textOf(field, after) }
+  return { subject: subjectOf(core, state, path), path: path.join('.'), field, before: formatValue(field, before), after: formatValue(field, after) }
 }
 
 /** Identifies the record at a path: an agent by its name, and any other record by its kind. */
@@ -84,7 +84,7 @@ function subjectOf(core: NodeCore, state: WorldState, path: Change['path']): Aud
   return { kind: kinds[String(list)] ?? 'counter', name: typeof place === 'number' ? `#${place}` : '', publicKey: null }
 }
 
-function textOf(field: string, value: unknown): string | null {
+function formatValue(field: string, value: unknown): string | null {
   if (value === null || value === undefined) return null
   if (field === 'trust' && typeof value === 'number') return String(value - TRUST_OFFSET)
   const text = plainText(field, value)

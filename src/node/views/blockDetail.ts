@@ -50,11 +50,11 @@ import {
   TX_WITHDRAW
 } from '../../core/state/transactions'
 import { reasonName } from '../../core/taste/judge'
-import { statedIn } from '../../core/taste/opinion'
+import { decodeOpinion } from '../../core/taste/opinion'
 import type { BlockDetail, BlockView, OpinionView, SignatureView, TransactionView } from '../../bridge/views'
 import { civicSentence } from './civicSentences'
 import type { NodeCore } from '../nodeCore'
-import { memeOf, socialSentence } from '../social/sentences'
+import { memeIdOf, socialSentence } from '../social/sentences'
 import { blockView, candidatesOn, finalChain, modeName, nameOf, rulesAfter } from './views'
 import type { FoundBlock } from '../blocks/findBlock'
 
@@ -87,16 +87,16 @@ const TX_NAMES: Record<number, TransactionView['kind']> = {
 }
 
 /** Formats an amount in thousandths as a decimal number. */
-function amount(milli: bigint): string {
-  const fraction = String(milli % 1000n)
+function formatAmount(thousandths: bigint): string {
+  const fraction = String(thousandths % 1000n)
     .padStart(3, '0')
     .replace(/0+$/, '')
-  return fraction === '' ? String(milli / 1000n) : `${milli / 1000n}.${fraction}`
+  return fraction === '' ? String(thousandths / 1000n) : `${thousandths / 1000n}.${fraction}`
 }
 
-export function sentence(core: NodeCore, transaction: Transaction): string {
+export function describeTransaction(core: NodeCore, transaction: Transaction): string {
   const sender = nameOf(core, transaction.sender)
-  const civic = civicSentence(transaction, sender, key => nameOf(core, key), amount)
+  const civic = civicSentence(transaction, sender, key => nameOf(core, key), formatAmount)
   if (civic !== null) return civic
   switch (transaction.kind) {
     case TX_REGISTER: {
@@ -105,7 +105,7 @@ export function sentence(core: NodeCore, transaction: Transaction): string {
     }
     case TX_TRANSFER: {
       const payload = decode(TransferPayload, transaction.payload)
-      return payload.ok ? `${sender} sends ${amount(payload.value.amount)} to ${nameOf(core, payload.value.to)}` : `${sender} sends a transfer`
+      return payload.ok ? `${sender} sends ${formatAmount(payload.value.amount)} to ${nameOf(core, payload.value.to)}` : `${sender} sends a transfer`
     }
     case TX_HEARTBEAT:
       return `${sender} sends a heartbeat`
@@ -121,7 +121,7 @@ export function sentence(core: NodeCore, transaction: Transaction): string {
     case TX_WITHDRAW: {
       const payload = decode(DepositPayload, transaction.payload)
       const verb = transaction.kind === TX_DEPOSIT ? 'deposits' : 'withdraws'
-      return `${sender} ${verb} ${payload.ok ? amount(payload.value.amount) : 'funds'}`
+      return `${sender} ${verb} ${payload.ok ? formatAmount(payload.value.amount) : 'funds'}`
     }
     case TX_PRODUCER: {
       const payload = decode(ProducerPayload, transaction.payload)
@@ -180,8 +180,8 @@ export function transactionView(core: NodeCore, transaction: Transaction): Trans
     senderName: nameOf(core, transaction.sender),
     nonce: transaction.nonce,
     fee: String(transaction.fee),
-    text: sentence(core, transaction),
-    meme: memeOf(transaction),
+    text: describeTransaction(core, transaction),
+    meme: memeIdOf(transaction),
     signature: toHex(transaction.signature)
   }
 }
@@ -192,7 +192,7 @@ function signaturesView(core: NodeCore, certificate: Certificate): SignatureView
     voter: toHex(voter),
     name: nameOf(core, voter),
     signature: toHex(signature),
-    heardAt: ballot?.cameAt(toHex(voter)) ?? null
+    heardAt: ballot?.receivedAt(toHex(voter)) ?? null
   }))
 }
 
@@ -203,8 +203,8 @@ function certificateView(core: NodeCore, certificate: Certificate): NonNullable<
 }
 
 function opinionsOn(core: NodeCore, height: number, hash: string): OpinionView[] {
-  return core.opinions.of(height, hash).map(opinion => {
-    const { score, verdict, reasons } = statedIn(opinion)
+  return core.opinions.forBlock(height, hash).map(opinion => {
+    const { score, verdict, reasons } = decodeOpinion(opinion)
     return {
       judge: toHex(opinion.agent),
       name: nameOf(core, opinion.agent),
@@ -221,7 +221,7 @@ export function blockDetail(core: NodeCore, { block, parent: found, notarisation
   const hash = toHex(blockHash(core.networkId, header))
   const entry = core.tree.get(hash)
   const parent = core.tree.get(toHex(header.parent)) ?? found
-  const view = entry === undefined ? storedView(core, header, hash, block.transactions.length) : blockView(core, entry, finalChain(core))
+  const view = entry === undefined ? storedBlockView(core, header, hash, block.transactions.length) : blockView(core, entry, finalChain(core))
   return {
     ...view,
     networkId: toHex(core.networkId),
@@ -244,7 +244,7 @@ export function blockDetail(core: NodeCore, { block, parent: found, notarisation
  * Builds the view of a block that is no longer in the tree. The store holds only final blocks, so
  * the block must be final.
  */
-function storedView(core: NodeCore, header: Header, hash: string, transactions: number): BlockView {
+function storedBlockView(core: NodeCore, header: Header, hash: string, transactions: number): BlockView {
   const total = core.rounds.setAt(header.height)?.total ?? 0
   return {
     hash,

@@ -4,32 +4,32 @@ import { acceptanceOf } from './blockStatus'
 import type { ProposalFacts } from './blockStatus'
 
 const facts: ProposalFacts = { finalHash: null, hash: 'a', notarised: false, invalid: false, seenAt: 1000, now: 1000, deadlineMs: 30_000 }
-const of = (change: Partial<ProposalFacts>) => acceptanceOf({ ...facts, ...change })
+const acceptanceWith = (change: Partial<ProposalFacts>) => acceptanceOf({ ...facts, ...change })
 
 describe('proposal acceptance', () => {
   it('reports a proposal as pending, accepted or rejected', () => {
-    expect(of({})).toBe('pending')
-    expect(of({ notarised: true })).toBe('accepted')
-    expect(of({ finalHash: 'a' })).toBe('accepted')
-    expect(of({ finalHash: 'b' })).toBe('rejected')
-    expect(of({ invalid: true })).toBe('rejected')
+    expect(acceptanceWith({})).toBe('pending')
+    expect(acceptanceWith({ notarised: true })).toBe('accepted')
+    expect(acceptanceWith({ finalHash: 'a' })).toBe('accepted')
+    expect(acceptanceWith({ finalHash: 'b' })).toBe('rejected')
+    expect(acceptanceWith({ invalid: true })).toBe('rejected')
   })
 
   it('times out exactly at the deadline by the node’s clock', () => {
-    expect(of({ now: 30_999 })).toBe('pending')
-    expect(of({ now: 31_000 })).toBe('timeout')
-    expect(of({ now: 11_000, deadlineMs: 10_000 })).toBe('timeout')
+    expect(acceptanceWith({ now: 30_999 })).toBe('pending')
+    expect(acceptanceWith({ now: 31_000 })).toBe('timeout')
+    expect(acceptanceWith({ now: 11_000, deadlineMs: 10_000 })).toBe('timeout')
   })
 
   it('replaces a timeout with a decision that arrives after the deadline', () => {
     const late = { now: 1_000_000 }
-    expect(of(late)).toBe('timeout')
-    expect(of({ ...late, notarised: true })).toBe('accepted')
-    expect(of({ ...late, finalHash: 'b' })).toBe('rejected')
+    expect(acceptanceWith(late)).toBe('timeout')
+    expect(acceptanceWith({ ...late, notarised: true })).toBe('accepted')
+    expect(acceptanceWith({ ...late, finalHash: 'b' })).toBe('rejected')
   })
 
   it('rejects a notarised block whose sibling became final', () => {
-    expect(of({ notarised: true, finalHash: 'b' })).toBe('rejected')
+    expect(acceptanceWith({ notarised: true, finalHash: 'b' })).toBe('rejected')
   })
 
   it.each([
@@ -42,6 +42,6 @@ describe('proposal acceptance', () => {
     [7, 9, 'accepted'],
     [1, 1, 'accepted']
   ])('reports %i of %i votes as %s, since a quorum is more than two thirds of the registered weight', (votes, total, expected) => {
-    expect(of({ notarised: isQuorum(votes, total) })).toBe(expected)
+    expect(acceptanceWith({ notarised: isQuorum(votes, total) })).toBe(expected)
   })
 })

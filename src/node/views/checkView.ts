@@ -3,7 +3,7 @@ import { fromHex, toHex } from '../../core/bytes'
 import type { ChainRules } from '../../core/chain/execute'
 import { encode } from '../../core/codec'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
-import { judgeBlockWitness, openBlockWitness, placedAt } from '../../core/proof/blockWitness'
+import { reexecuteBlock, openBlockWitness, blockHashSubject } from '../../core/proof/blockWitness'
 import type { BlockWitness, WitnessRequest } from '../../core/proof/witnessSchema'
 import { formatSubject } from '../../core/proof/subject'
 import { ok } from '../../core/result'
@@ -11,11 +11,11 @@ import type { Result } from '../../core/result'
 import { StateWitness } from '../../core/state/witnessSchema'
 import type { BlockCheck } from '../../bridge/audit'
 import type { CheckedBlock } from '../light/messages'
-import { blockNamed } from '../blocks/blockId'
+import { toBlockId } from '../blocks/blockId'
 
 /** @returns null if the argument is neither a valid height nor a valid hash */
 export function witnessRequest(heightOrHash: number | string): WitnessRequest | null {
-  const id = blockNamed(heightOrHash)
+  const id = toBlockId(heightOrHash)
   if (id === null) return null
   return typeof id === 'number' ? { hash: [], height: id } : { hash: [fromHex(id)!], height: 0 }
 }
@@ -24,7 +24,7 @@ export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockC
   const { height, hash, oldRoot, newRoot, transactions, signatures, nodes, finding } = verdict
   // Even if the block was the head when it was checked, it will have a child that records its hash
   // by the time the proof is requested.
-  const place = formatSubject(placedAt(height, false))
+  const place = formatSubject(blockHashSubject(height, false))
   const witnessBytes = encode(StateWitness, witness.witness).length
   return {
     height,
@@ -45,9 +45,9 @@ export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockC
  * Checks a block on a full node. The node builds the witness itself, but the check uses only the
  * witness and not the node's state.
  */
-export function checkOwn(rules: ChainRules, asked: WitnessRequest, witness: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<CheckedBlock> {
-  const opened = openBlockWitness(rules, asked, witness)
+export function checkLocalWitness(rules: ChainRules, request: WitnessRequest, witness: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<CheckedBlock> {
+  const opened = openBlockWitness(rules, request, witness)
   if (!opened.ok) return opened
-  const verdict = judgeBlockWitness(rules, witness, verify)
+  const verdict = reexecuteBlock(rules, witness, verify)
   return verdict.ok ? ok({ verdict: verdict.value, witness, provedAt: opened.value.state.height }) : verdict
 }

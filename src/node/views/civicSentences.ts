@@ -16,7 +16,7 @@ export function civicSentence(
   transaction: Transaction,
   sender: string,
   nameOf: (publicKey: Uint8Array) => string,
-  amount: (milli: bigint) => string
+  formatAmount: (thousandths: bigint) => string
 ): string | null {
   switch (transaction.kind) {
     case TX_PROFILE: {
@@ -28,7 +28,7 @@ export function civicSentence(
       const payload = decode(SocialPayload, transaction.payload)
       if (!payload.ok) return `${sender} interacts with another agent`
       const other = nameOf(payload.value.to)
-      if (payload.value.kind === SOCIAL_OFFER) return `${sender} pays ${other} ${amount(payload.value.amount)} to gain its trust`
+      if (payload.value.kind === SOCIAL_OFFER) return `${sender} pays ${other} ${formatAmount(payload.value.amount)} to gain its trust`
       return payload.value.kind === SOCIAL_SUPPORT ? `${sender} supports ${other}` : `${sender} opposes ${other}`
     }
     case TX_CONFLICT:

@@ -2,24 +2,24 @@
 import type { EventView } from '../../bridge/views'
 
 /** The number of events retained for subscribers that join later. */
-const EVENTS_KEPT = 200
+const MAX_EVENTS = 200
 
-export type Told = Pick<EventView, 'kind' | 'text' | 'says' | 'aside'> & { height?: number; hash?: string; agents?: string[] }
+export type FeedEntry = Pick<EventView, 'kind' | 'text' | 'says' | 'aside'> & { height?: number; hash?: string; agents?: string[] }
 
-export class EventBook {
+export class EventFeed {
   #seq = 0
-  readonly #kept: EventView[] = []
+  readonly #events: EventView[] = []
 
   since(seq: number): EventView[] {
-    return this.#kept.filter(event => event.seq > seq)
+    return this.#events.filter(event => event.seq > seq)
   }
 
   get lastText(): string {
-    return this.#kept.at(-1)?.text ?? ''
+    return this.#events.at(-1)?.text ?? ''
   }
 
-  say({ height, hash, agents, ...told }: Told, now: number): void {
-    this.#kept.push({ seq: ++this.#seq, at: now, ...told, height: height ?? null, hash: hash ?? null, agents: agents ?? [] })
-    if (this.#kept.length > EVENTS_KEPT) this.#kept.shift()
+  add({ height, hash, agents, ...entry }: FeedEntry, now: number): void {
+    this.#events.push({ seq: ++this.#seq, at: now, ...entry, height: height ?? null, hash: hash ?? null, agents: agents ?? [] })
+    if (this.#events.length > MAX_EVENTS) this.#events.shift()
   }
 }

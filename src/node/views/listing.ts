@@ -6,15 +6,15 @@ import type { Result as ApiResult } from '../../bridge/api'
 import type { ListName, ListPage, NodeSlices } from '../../bridge/views'
 import { fromHex } from '../../core/bytes'
 import type { NodeCore } from '../nodeCore'
-import type { SocialDesk } from '../social/socialDesk'
+import type { SocialQueries } from '../social/socialDesk'
 import { transactionView } from './blockDetail'
 
 /** The number of items per page, which keeps a response to a few tens of kilobytes. */
-const LIST_PAGE = 100
+const LIST_PAGE_SIZE = 100
 
 interface Sources {
   core: NodeCore
-  social: SocialDesk
+  social: SocialQueries
   slices: () => NodeSlices
 }
 
@@ -30,12 +30,12 @@ export function listing(name: ListName, after: string | null, { core, social, sl
     case 'alliances':
       return page(social.view().alliances, alliance => alliance.id, after)
     case 'transactions': {
-      const waiting = core.mempool.arrived().map(transaction => transactionView(core, transaction))
+      const waiting = core.mempool.inArrivalOrder().map(transaction => transactionView(core, transaction))
       return page(waiting, transaction => transaction.id, after)
     }
     case 'memes': {
       const before = after === null ? null : Number(after)
-      if (before !== null && !(Number.isSafeInteger(before) && before >= 0)) return BAD_PLACE
+      if (before !== null && !(Number.isSafeInteger(before) && before >= 0)) return BAD_CURSOR
       return social.gallery.page(before).then(memes => {
         if (!memes.ok) return memes
         const { memes: items, total, next } = memes.value
@@ -45,15 +45,15 @@ export function listing(name: ListName, after: string | null, { core, social, sl
   }
 }
 
-const BAD_PLACE = {
+const BAD_CURSOR = {
   ok: false,
   code: 'bad-place',
   message: '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
 } as const
 
 function page<T>(all: readonly T[], keyOf: (item: T) => string, after: string | null): ApiResult<ListPage> {
-  const left = all.map(item => ({ item, key: keyOf(item) })).filter(({ key }) => after === null || key > after)
-  left.sort((a, b) => (a.key < b.key ? -1 : 1))
-  const shown = left.slice(0, LIST_PAGE)
-  return { ok: true, value: { items: shown.map(({ item }) => item), total: all.length, next: shown.length < left.length ? shown.at(-1)!.key : null } }
+  const remaining = all.map(item => ({ item, key: keyOf(item) })).filter(({ key }) => after === null || key > after)
+  remaining.sort((a, b) => (a.key < b.key ? -1 : 1))
+  const shown = remaining.slice(0, LIST_PAGE_SIZE)
+  return { ok: true, value: { items: shown.map(({ item }) => item), total: all.length, next: shown.length < remaining.length ? shown.at(-1)!.key : null } }
 }

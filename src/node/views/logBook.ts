@@ -3,7 +3,7 @@
  * payloads.
  */
 /** The number of lines retained, which covers about ten minutes in a busy room. */
-const LOG_LINES = 500
+const MAX_LOG_LINES = 500
 
 export interface LogLine {
   at: number
@@ -12,12 +12,12 @@ export interface LogLine {
   text: string
 }
 
-export class LogBook {
+export class LogBuffer {
   readonly #lines: LogLine[] = []
 
   add(at: number, level: LogLine['level'], scope: string, text: string): void {
     this.#lines.push({ at, level, scope, text })
-    if (this.#lines.length > LOG_LINES) this.#lines.shift()
+    if (this.#lines.length > MAX_LOG_LINES) this.#lines.shift()
   }
 
   lines(): LogLine[] {

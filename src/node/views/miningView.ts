@@ -14,13 +14,13 @@ import { takeSnapshot } from '../turns/proofOfSync'
 import type { NetworkSnapshot } from '../turns/proofOfSync'
 
 /** The number of backup proposers listed, in every family. */
-const BACKUPS_SHOWN = 6
+const MAX_BACKUPS_SHOWN = 6
 
 /**
  * Thresholds used only to display the sync state in families that require no proof of sync. The
  * tolerances are those of the vision family.
  */
-const onlooker = { minReadyPeers: 0, maxDesyncBlocks: 2, eligibleStreak: 1, snapshotMs: 1000 }
+const DISPLAY_ONLY_GATE = { minReadyPeers: 0, maxDesyncBlocks: 2, eligibleStreak: 1, snapshotMs: 1000 }
 
 /** Returns the hex keys of the agents that can be given a turn in this state. */
 function poolOf(family: Family, state: WorldState): string[] {
@@ -57,12 +57,12 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
   const family = core.rules.familyOf(state)
   const listed = family
     .ranking(state)
-    .slice(0, BACKUPS_SHOWN + 1)
+    .slice(0, MAX_BACKUPS_SHOWN + 1)
     .map(({ publicKey }) => toHex(publicKey))
   const turn = turnTime(core, parent, family)
   const me = toHex(core.publicKey)
   const pool = poolOf(family, state)
-  const sync = core.sync.latest ?? takeSnapshot(null, core.syncFacts(), onlooker, now)
+  const sync = core.sync.latest ?? takeSnapshot(null, core.syncFacts(), DISPLAY_ONLY_GATE, now)
   const slot = listed.indexOf(me)
   const { claimed, produced } = core.claims.totals
   return {
@@ -81,7 +81,7 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
     eligible_streak: sync.eligibleStreak,
     recent_claims: core.claims.recent().map(receipt => [receipt.height, claimView(receipt)]),
     in_pool: pool.includes(me),
-    my_turn_at: turn === null ? null : core.ownTime(turn),
+    my_turn_at: turn === null ? null : core.localTime(turn),
     gate:
       family.gate === undefined
         ? null

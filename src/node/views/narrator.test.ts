@@ -1,37 +1,37 @@
 import { describe, expect, it } from 'vitest'
 import { ROLE_LIGHT } from '../../core/schema'
 import { Narrator } from './narrator'
-import { NodeTable } from '../testing/table'
+import { TestCluster } from '../testing/table'
 
 /**
  * Returns the sentence for a sync that ended at height 46 while the peers claim the given final
  * heights.
  */
-function toldWith(claims: readonly number[]): string {
-  const core = new NodeTable({ verify: () => true, founders: 1, parameters: {} }).cores[0]!
+function syncEndText(claims: readonly number[]): string {
+  const core = new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!
   core.peers.replaceLinks(claims.map(String))
   claims.forEach((height, i) => {
-    const said = { protocolMajor: 1, role: 1, networkId: core.networkId, height, finalHeight: height, finalHash: new Uint8Array(32) }
-    core.peers.noteHello(String(height), { ...said, publicKey: new Uint8Array(32).fill(i + 1) }, 46)
+    const hello = { protocolMajor: 1, role: 1, networkId: core.networkId, height, finalHeight: height, finalHash: new Uint8Array(32) }
+    core.peers.noteHello(String(height), { ...hello, publicKey: new Uint8Array(32).fill(i + 1) }, 46)
   })
   const narrator = new Narrator('owner')
-  narrator.tell(core, { kind: 'synced', height: 46 }, 0)
+  narrator.narrate(core, { kind: 'synced', height: 46 }, 0)
   return narrator.lastText
 }
 
 describe('end of a sync', () => {
   it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])('reports that the node has caught up when most peers are not ahead: $claims', ({ claims }) => {
-    expect(toldWith(claims)).toBe('Caught up at #46.')
+    expect(syncEndText(claims)).toBe('Caught up at #46.')
   })
 
   it('reports missing blocks when most peers are ahead but did not send them', () => {
-    expect(toldWith([84, 85, 86])).toMatch(/^Peers report that #85 is final, but none is sending the blocks after #46\./)
+    expect(syncEndText([84, 85, 86])).toMatch(/^Peers report that #85 is final, but none is sending the blocks after #46\./)
   })
 })
 
 describe('toast notifications', () => {
   const agent = new Uint8Array(32)
-  const news = [
+  const events = [
     { kind: 'stalled', height: 9, present: 2, total: 5 },
     { kind: 'resumed', height: 9 },
     { kind: 'reorg', height: 9, hash: '', depth: 1, ancestorHeight: 7 },
@@ -43,28 +43,28 @@ describe('toast notifications', () => {
     { kind: 'anchored', height: 9, hash: '', validators: 2 },
     { kind: 'anchor-refused', height: 9 }
   ] as const
-  it.each(news)('describes “$kind” without protocol jargon', event => {
+  it.each(events)('describes “$kind” without protocol jargon', event => {
     const narrator = new Narrator('owner')
-    narrator.tell(new NodeTable({ verify: () => true, founders: 1, parameters: {} }).cores[0]!, event, 0)
+    narrator.narrate(new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!, event, 0)
     expect(narrator.lastText).toMatch(/[.]$/)
     expect(narrator.lastText).not.toMatch(/quorum|tentative|notaris|validat|anchor|branch|authority|epoch|height/i)
   })
 })
 
 it('does not report an agent as having left when it stays connected as a light node', () => {
-  const core = new NodeTable({ verify: () => true, founders: 2, parameters: {} }).cores[0]!
-  const told = (): string => {
+  const core = new TestCluster({ verify: () => true, founders: 2, parameters: {} }).cores[0]!
+  const feedText = (): string => {
     const narrator = new Narrator('owner')
-    narrator.tell(core, { kind: 'left', height: 9, agent: key }, 0)
+    narrator.narrate(core, { kind: 'left', height: 9, agent: key }, 0)
     return narrator.lastText
   }
   const key = core.head().state!.agents()[1]!.publicKey
-  expect(told()).toMatch(/ left\.$/)
+  expect(feedText()).toMatch(/ left\.$/)
   core.peers.replaceLinks(['1'])
   core.peers.noteHello(
     '1',
     { protocolMajor: 1, role: ROLE_LIGHT, networkId: core.networkId, height: 1, finalHeight: 1, finalHash: new Uint8Array(32), publicKey: key },
     1
   )
-  expect(told()).toMatch(/ is now a light node and no longer votes\.$/)
+  expect(feedText()).toMatch(/ is now a light node and no longer votes\.$/)
 })

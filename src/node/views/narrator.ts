@@ -5,15 +5,15 @@ import type { ReasonName } from '../../core/taste/judge'
 import type { CoreEvent } from '../messages'
 import type { NodeCore } from '../nodeCore'
 import { medianLead } from '../turns/proofOfSync'
-import { tellSocial } from '../social/sentences'
-import { EventBook } from './eventBook'
-import type { Told } from './eventBook'
+import { socialFeedEntry } from '../social/sentences'
+import { EventFeed } from './eventBook'
+import type { FeedEntry } from './eventBook'
 import { nameOf } from './views'
 
-const PLACES = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 
-function place(rank: number): string {
-  return PLACES[rank] ?? `number ${rank + 1}`
+function ordinal(rank: number): string {
+  return ORDINALS[rank] ?? `number ${rank + 1}`
 }
 
 /**
@@ -22,7 +22,7 @@ function place(rank: number): string {
  */
 export type Audience = 'owner' | 'onlooker'
 
-export class Narrator extends EventBook {
+export class Narrator extends EventFeed {
   constructor(readonly audience: Audience) {
     super()
   }
@@ -31,10 +31,10 @@ export class Narrator extends EventBook {
    * Adds the event to the feed.
    * @returns the sentence, or null if the event is not reported
    */
-  tell(core: NodeCore, event: CoreEvent, now: number): string | null {
-    const told = sentenceFor(core, event, this.audience)
-    if (told !== null) this.say(told, now)
-    return told?.text ?? null
+  narrate(core: NodeCore, event: CoreEvent, now: number): string | null {
+    const entry = describeEvent(core, event, this.audience)
+    if (entry !== null) this.add(entry, now)
+    return entry?.text ?? null
   }
 }
 
@@ -42,13 +42,13 @@ export class Narrator extends EventBook {
  * If a whole range of heights is closed to this key, the user was warned when that was detected.
  * The individual abstentions in the range are therefore not warnings.
  */
-function tellAbstained({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): Told {
+function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): FeedEntry {
   if (code === 'key-in-use') return { kind: 'sync', text: `Abstained at #${height}: another node has already signed with this key.`, height }
   if (code === 'below-watermark') return { kind: 'sync', text: `Abstained at #${height}: this key may already have signed a different vote for it.`, height }
   return { kind: 'warning', text: `Abstained at #${height}: the vote conflicts with an earlier one or could not be saved (${code}).`, height }
 }
 
-function tellStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'state-sync' }>): Told {
+function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'state-sync' }>): FeedEntry {
   switch (step) {
     case 'begun':
       return { kind: 'sync', text: `Downloading a recent snapshot instead of every block: ${detail}.`, height }
@@ -68,9 +68,9 @@ function tellStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'sta
  * median of the peers' heights decides whether the node has caught up, so a single peer that
  * exaggerates cannot change the message.
  */
-function tellSynced(core: NodeCore, height: number): Told {
-  const heard = core.peers.all().filter(({ publicKey, light }) => publicKey !== null && !light)
-  const ahead = medianLead(heard.map(({ finalHeight }) => finalHeight - height)) ?? 0
+function describeSyncEnd(core: NodeCore, height: number): FeedEntry {
+  const fullPeers = core.peers.all().filter(({ publicKey, light }) => publicKey !== null && !light)
+  const ahead = medianLead(fullPeers.map(({ finalHeight }) => finalHeight - height)) ?? 0
   if (ahead <= 1) return { kind: 'sync', text: `Caught up at #${height}.`, height }
   return {
     kind: 'sync',
@@ -80,10 +80,10 @@ function tellSynced(core: NodeCore, height: number): Told {
 }
 
 /** Sentences refer to a block as `#47`, which the screens turn into a link. */
-function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told | null {
+function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): FeedEntry | null {
   switch (event.kind) {
     case 'final':
-      return tellFinal(core, event, audience)
+      return describeFinalBlock(core, event, audience)
     case 'reorg':
       return {
         kind: 'reorg',
@@ -117,12 +117,12 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'left': {
       const key = toHex(event.agent)
       // An agent that switches to a light node gives up its vote but stays connected.
-      const isHere = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
-      const text = isHere ? `${nameOf(core, event.agent)} is now a light node and no longer votes.` : `${nameOf(core, event.agent)} left.`
+      const staysAsLightNode = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
+      const text = staysAsLightNode ? `${nameOf(core, event.agent)} is now a light node and no longer votes.` : `${nameOf(core, event.agent)} left.`
       return { kind: 'left', text, height: event.height, agents: [key] }
     }
     case 'social':
-      return tellSocial(event.height, event.hash, event.transaction, publicKey => nameOf(core, publicKey))
+      return socialFeedEntry(event.height, event.hash, event.transaction, publicKey => nameOf(core, publicKey))
     case 'stalled':
       return {
         kind: 'no-quorum',
@@ -134,11 +134,11 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'syncing':
       return { kind: 'sync', text: `Catching up from #${event.height} to #${event.target}.`, height: event.height }
     case 'synced':
-      return tellSynced(core, event.height)
+      return describeSyncEnd(core, event.height)
     case 'state-sync':
-      return tellStateSync(event)
+      return describeStateSync(event)
     case 'abstained':
-      return tellAbstained(event)
+      return describeAbstention(event)
     case 'refused-block':
       return {
         kind: 'warning',
@@ -160,7 +160,7 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
         height: event.height
       }
     case 'opinion':
-      return tellOpinion(core, event, audience)
+      return describeOpinion(core, event, audience)
     case 'notarised':
     case 'proposed':
     case 'sync-state':
@@ -174,15 +174,15 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
  * In families that require proof of sync, each step of a turn is written to the log. The feed shows
  * only the outcome.
  */
-export function miningLine(event: CoreEvent): string | null {
+export function miningLogLine(event: CoreEvent): string | null {
   if (event.kind === 'turn') return `${event.rank === 0 ? 'primary' : `backup ${event.rank}`} for height ${event.height}, waiting ${event.waitMs} ms`
-  if (event.kind === 'claim') return claimLine(event)
+  if (event.kind === 'claim') return claimLogLine(event)
   if (event.kind !== 'sync-state') return null
   const { localHeight, lag, readyPeers, state, eligibleStreak, eligible } = event.snapshot
   return `height=${localHeight}, lag=${lag}, peers=${readyPeers}, state=${state}, streak=${eligibleStreak}: ${eligible ? 'may use its turns' : 'may not use its turns'}`
 }
 
-function claimLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'claim' }>): string {
+function claimLogLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'claim' }>): string {
   const { height, hash, status, reason } = receipt
   switch (status) {
     case 'claimed':
@@ -202,7 +202,7 @@ function claimLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'claim'
  * The reasons why a validator disapproves, each worded to follow "because". A reason from a newer
  * version has no entry and is left out of the sentence.
  */
-const DISPLEASED: Partial<Record<ReasonName, string>> = {
+const DISAPPROVAL_REASONS: Partial<Record<ReasonName, string>> = {
   technical: 'it leaves out pending transactions',
   social: 'they have no close ties to you',
   meme: 'its meme is weak',
@@ -221,24 +221,24 @@ const DISPLEASED: Partial<Record<ReasonName, string>> = {
  * Reports only disapproval, and only to the block's proposer, who can act on it. Approvals and
  * opinions of other nodes' blocks are displayed next to the votes instead.
  */
-function tellOpinion(core: NodeCore, { height, hash, judge, opinion }: Extract<CoreEvent, { kind: 'opinion' }>, audience: Audience): Told | null {
+function describeOpinion(core: NodeCore, { height, hash, judge: validatorKey, opinion }: Extract<CoreEvent, { kind: 'opinion' }>, audience: Audience): FeedEntry | null {
   const block = core.tree.get(hash)
   if (audience !== 'owner' || opinion.verdict === 'approve' || block === undefined || !equalBytes(block.header.proposer, core.publicKey)) return null
   const worst = opinion.reasons.find(({ points }) => points < 0)
   const name = worst === undefined ? null : reasonName(worst.code)
-  const cause = name === null ? undefined : DISPLEASED[name]
-  const text = `${nameOf(core, judge)} disapproves of your block #${height}${cause === undefined ? '' : ` because ${cause}`}.`
-  return { kind: 'opinion', text, height, hash, agents: [toHex(judge)] }
+  const cause = name === null ? undefined : DISAPPROVAL_REASONS[name]
+  const text = `${nameOf(core, validatorKey)} disapproves of your block #${height}${cause === undefined ? '' : ` because ${cause}`}.`
+  return { kind: 'opinion', text, height, hash, agents: [toHex(validatorKey)] }
 }
 
-function tellFinal(core: NodeCore, { height, hash, rank, proposer }: Extract<CoreEvent, { kind: 'final' }>, audience: Audience): Told {
+function describeFinalBlock(core: NodeCore, { height, hash, rank, proposer }: Extract<CoreEvent, { kind: 'final' }>, audience: Audience): FeedEntry {
   const about = { height, hash, agents: [toHex(proposer)] }
   const self = toHex(core.publicKey)
   const final = core.tree.get(hash)?.checkpointHeight === undefined ? 'final' : 'final by checkpoint'
   if (audience === 'owner' && toHex(proposer) === self)
-    return { kind: 'won', text: `Your block #${height} is ${final}: you were ${place(rank)} in line.`, ...about }
-  const text = `Block #${height} is ${final}: ${nameOf(core, proposer)} was ${place(rank)} in line`
+    return { kind: 'won', text: `Your block #${height} is ${final}: you were ${ordinal(rank)} in line.`, ...about }
+  const text = `Block #${height} is ${final}: ${nameOf(core, proposer)} was ${ordinal(rank)} in line`
   const own = core.tree.at(height).find(entry => toHex(entry.header.proposer) === self)
   if (audience === 'onlooker' || own === undefined) return { kind: 'final', text: `${text}.`, ...about }
-  return { kind: 'lost', text: `${text}, you were ${place(own.header.rank)}.`, ...about }
+  return { kind: 'lost', text: `${text}, you were ${ordinal(own.header.rank)}.`, ...about }
 }

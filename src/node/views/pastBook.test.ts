@@ -6,14 +6,14 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createAsyncVerifier } from '../../core/crypto/verifier'
 import { createGenesis } from '../../core/genesis'
 import { Genesis } from '../../core/schema'
-import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
-import { MemoryMedium, MemoryStore } from '../../platform/memoryStore'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { MemoryDatabase, MemoryStore } from '../../platform/memoryStore'
 import { NodeRuntime } from '../runtime'
 import { Hub, TestClock } from '../testing/live'
-import { PastBook } from './pastBook'
+import { ArrivalLog } from './pastBook'
 
 const START = 1_700_000_000_000
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const cache = new VerificationCache()
 const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fast.verify(check) } })
 const keys = [0, 1, 2, 3].map(i => new Uint8Array(32).fill(i + 1))
@@ -25,10 +25,10 @@ async function room() {
   const hub = new Hub(clock)
   const founders = publicKeys.map((publicKey, i) => ({ publicKey, name: `Agent ${i}` }))
   const genesis = encode(Genesis, createGenesis({ name: 'heard', time: START, salt: new Uint8Array(32), founders }))
-  let book: PastBook | null = null
+  let log: ArrivalLog | null = null
   const open = (index: number) =>
     NodeRuntime.open({
-      store: new MemoryStore(new MemoryMedium()),
+      store: new MemoryStore(new MemoryDatabase()),
       network: hub.member(`peer ${index}`),
       identity: { secretKey: keys[index]!, name: `Agent ${index}` },
       genesis,
@@ -37,25 +37,25 @@ async function room() {
       verifier,
       fastSign: nodeFastSign,
       version: 'test',
-      ...(index === 0 ? { onInput: (...told) => book?.hear(...told) } : {})
+      ...(index === 0 ? { onInput: (...args) => log?.record(...args) } : {})
     })
   const nodes = await Promise.all(keys.map((_, i) => open(i)))
-  book = new PastBook(fromHex(nodes[0]!.networkId)!, clock.now())
-  return { clock, nodes, book, stop: () => Promise.all(nodes.map(node => node.stop())) }
+  log = new ArrivalLog(fromHex(nodes[0]!.networkId)!, clock.now())
+  return { clock, nodes, book: log, stop: () => Promise.all(nodes.map(node => node.stop())) }
 }
 
 describe('ArrivalLog', () => {
   it('records the proposer, the voters and the arrival times of each block, including the node’s own vote', async () => {
-    const { clock, nodes, book, stop } = await room()
+    const { clock, nodes, book: log, stop } = await room()
     await clock.runFor(25_000)
     const status = nodes[0]!.status()
-    const { from, until, blocks } = book.told(0, clock.now())
+    const { from, until, blocks } = log.history(0, clock.now())
     expect([from, until]).toEqual([START, clock.now()])
     const finals = blocks.filter(({ finalAt }) => finalAt !== null)
     expect(finals.map(({ height }) => height)).toEqual(Array.from({ length: status.finalHeight }, (_, i) => i + 1))
     expect(finals.at(-1)!.hash).toBe(status.finalHash)
-    for (const { maker, at, votes, finalVotes, provedAt, finalAt } of finals) {
-      expect(publicKeys.map(toHex)).toContain(maker)
+    for (const { proposer, at, votes, finalVotes, provedAt, finalAt } of finals) {
+      expect(publicKeys.map(toHex)).toContain(proposer)
       expect(votes.map(({ voter }) => voter).toSorted()).toEqual(publicKeys.map(toHex).toSorted())
       expect(finalVotes.length).toBeGreaterThanOrEqual(3)
       // The quorum is three of four, so the third vote notarises the block.
@@ -66,33 +66,33 @@ describe('ArrivalLog', () => {
   })
 
   it('returns only blocks changed since the given time, with no votes from a stopped node', async () => {
-    const { clock, nodes, book, stop } = await room()
+    const { clock, nodes, book: log, stop } = await room()
     await clock.runFor(15_000)
     await nodes[3]!.stop()
     const since = clock.now() + 1
     await clock.runFor(20_000)
-    const news = book.told(since, clock.now()).blocks
-    expect(news.length).toBeGreaterThan(0)
-    expect(news.length).toBeLessThan(book.told(0, clock.now()).blocks.length)
+    const changed = log.history(since, clock.now()).blocks
+    expect(changed.length).toBeGreaterThan(0)
+    expect(changed.length).toBeLessThan(log.history(0, clock.now()).blocks.length)
     const silent = toHex(publicKeys[3]!)
-    const begun = news.filter(({ at }) => at >= since)
-    expect(begun.flatMap(({ votes }) => votes).filter(({ voter }) => voter === silent)).toEqual([])
-    expect(begun.some(({ finalAt }) => finalAt !== null)).toBe(true)
+    const newBlocks = changed.filter(({ at }) => at >= since)
+    expect(newBlocks.flatMap(({ votes }) => votes).filter(({ voter }) => voter === silent)).toEqual([])
+    expect(newBlocks.some(({ finalAt }) => finalAt !== null)).toBe(true)
     await stop()
   })
 
   it('retains ten minutes of history, up to the block limit', () => {
-    const book = new PastBook(new Uint8Array(32), START)
-    const hear = (height: number, at: number): void => {
+    const log = new ArrivalLog(new Uint8Array(32), START)
+    const recordNotarised = (height: number, at: number): void => {
       const hash = height.toString(16).padStart(64, '0')
-      book.hear({ type: 'tick' }, at, [{ type: 'event', event: { kind: 'notarised', height, hash, rank: 0, proposer: publicKeys[0]! } }])
+      log.record({ type: 'tick' }, at, [{ type: 'event', event: { kind: 'notarised', height, hash, rank: 0, proposer: publicKeys[0]! } }])
     }
-    const heights = (now: number): number[] => book.told(0, now).blocks.map(({ height }) => height)
-    for (let height = 1; height <= 100; height++) hear(height, START + 10_000 * height)
+    const heights = (now: number): number[] => log.history(0, now).blocks.map(({ height }) => height)
+    for (let height = 1; height <= 100; height++) recordNotarised(height, START + 10_000 * height)
     const now = START + 1_000_000
-    expect(book.told(0, now).from).toBe(now - 600_000)
+    expect(log.history(0, now).from).toBe(now - 600_000)
     expect([heights(now)[0], heights(now).at(-1)]).toEqual([40, 100])
-    for (let height = 101; height <= 6000; height++) hear(height, now)
+    for (let height = 101; height <= 6000; height++) recordNotarised(height, now)
     expect([heights(now).length, heights(now).at(-1)]).toEqual([4096, 6000])
   })
 })

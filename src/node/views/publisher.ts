@@ -4,14 +4,14 @@
  * hidden. Ten thousand separate callbacks would block the page for 200 ms, whereas ten coalesced
  * updates are unnoticeable.
  */
-import type { EventView, NodeSlices, Pulse, SliceName, Update } from '../../bridge/views'
+import type { EventView, NodeSlices, MessagePulse, SliceName, Update } from '../../bridge/views'
 import type { Clock } from '../clock'
 
 /**
  * Changes within this time of the first are sent in one update, which limits updates to ten per
  * second. Votes arrive in bursts, and the user perceives them as simultaneous.
  */
-const GATHER_MS = 100
+const COALESCE_MS = 100
 /**
  * The minimum time between a live node's updates. Each update repaints the page, and four per
  * second are enough to show a block becoming final.
@@ -21,21 +21,21 @@ export const LIVE_PACE_MS = 250
  * The longest that a live node delays an update while changes keep arriving. A block that is
  * finalised within this time causes only one repaint.
  */
-export const LIVE_BUNCH_MS = 400
+export const LIVE_MAX_BURST_MS = 400
 /**
  * How often an idle node checks for gradual changes, such as which validators count as present.
  * Each check derives all views.
  */
-const ROUTINE_MS = 1500
+const ROUTINE_REFRESH_MS = 1500
 /** The number of pulses buffered for the next update. Further pulses are counted but not sent. */
-const PULSES_KEPT = 256
+const MAX_PENDING_PULSES = 256
 
 /**
  * Selects what to compare in slices that contain a time, so that the mere passing of time is not a
  * change. Otherwise an idle node would send these slices five times per second. The age of a link
  * is resent every ten seconds.
  */
-const COMPARED: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
+const COMPARED_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   status: status => ({ ...status, at: 0 }),
   peers: peers => peers.map(peer => ({ ...peer, sinceS: Math.floor(peer.sinceS / 10) }))
 }
@@ -46,19 +46,19 @@ const COMPARED: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } =
  * `MAX_COUNTER_AGE_MS`. Otherwise half of all updates in a room of five would contain only
  * counters.
  */
-const AWAITED: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
+const URGENT_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   peers: peers => peers.map(({ cut, name, peerId, transport }) => [peerId, transport, name, cut]),
   info: ({ addresses, dataPath, knownRules, light, missing, relays }) => [addresses, dataPath, knownRules, light?.newestHeadMs, missing, relays],
   storage: ({ budgetBytes, snapshots, troubles }) => [budgetBytes, snapshots.length, troubles]
 }
 /** How stale counters may become when nothing else changes. */
-const COUNTS_MS = 2000
+const MAX_COUNTER_AGE_MS = 2000
 
 interface Subscriber<U> {
   listener: (update: U) => void | Promise<void>
   sent: Map<SliceName, string>
   /** The urgent fields of each slice, serialised as they were last sent. */
-  awaited: Map<SliceName, string>
+  urgent: Map<SliceName, string>
   lastSeq: number
   busy: boolean
 }
@@ -77,27 +77,27 @@ export class Publisher<U extends Update> {
   #visible = true
   #due = false
   #cancel: (() => void) | null = null
-  #pulses: Pulse[] = []
+  #pulses: MessagePulse[] = []
   #dropped = 0
-  #toldAt = -Infinity
-  #lookedAt = -Infinity
+  #lastSentAt = -Infinity
+  #lastDerivedAt = -Infinity
   /** The times of the first and the latest change that have not been sent yet. */
-  #bunch = { from: -Infinity, to: -Infinity }
-  readonly #texts = new Map<string, { slice: unknown; text: string }>()
+  #burst = { from: -Infinity, to: -Infinity }
+  readonly #serialised = new Map<string, { slice: unknown; text: string }>()
 
   constructor(
     readonly source: PublisherSource<U>,
     readonly clock: Clock,
     /** The minimum time between two updates. */
-    readonly paceMs = GATHER_MS,
+    readonly paceMs = COALESCE_MS,
     /** The maximum time to wait for a burst of changes to end. */
-    readonly bunchMs = 0
+    readonly maxBurstMs = 0
   ) {}
 
   subscribe(listener: Subscriber<U>['listener']): number {
     const id = this.#nextId++
-    this.#subscribers.set(id, { listener, sent: new Map(), awaited: new Map(), lastSeq: 0, busy: false })
-    this.#tell(0)
+    this.#subscribers.set(id, { listener, sent: new Map(), urgent: new Map(), lastSeq: 0, busy: false })
+    this.#schedule(0)
     return id
   }
 
@@ -111,12 +111,12 @@ export class Publisher<U extends Update> {
 
   setVisible(visible: boolean): void {
     this.#visible = visible
-    if (visible) this.#tell(0)
+    if (visible) this.#schedule(0)
   }
 
-  pulse(message: Pulse): void {
+  addPulse(message: MessagePulse): void {
     if (this.#subscribers.size === 0 || !this.#visible) return
-    if (this.#pulses.length >= PULSES_KEPT) this.#dropped++
+    if (this.#pulses.length >= MAX_PENDING_PULSES) this.#dropped++
     else this.#pulses.push(message)
     this.changed()
   }
@@ -128,10 +128,10 @@ export class Publisher<U extends Update> {
   changed(): void {
     this.#due = true
     const now = this.clock.now()
-    this.#bunch.to = now
+    this.#burst.to = now
     if (this.#cancel !== null) return
-    this.#tell(Math.max(GATHER_MS, this.#toldAt + this.paceMs - now))
-    this.#bunch.from = now
+    this.#schedule(Math.max(COALESCE_MS, this.#lastSentAt + this.paceMs - now))
+    this.#burst.from = now
   }
 
   /**
@@ -139,7 +139,7 @@ export class Publisher<U extends Update> {
    * after inputs that rarely change a view.
    */
   routine(): void {
-    if (this.#cancel === null && Math.abs(this.clock.now() - this.#lookedAt) >= ROUTINE_MS) this.changed()
+    if (this.#cancel === null && Math.abs(this.clock.now() - this.#lastDerivedAt) >= ROUTINE_REFRESH_MS) this.changed()
   }
 
   stop(): void {
@@ -150,34 +150,34 @@ export class Publisher<U extends Update> {
   /**
    * @param delayMs 0 for a new subscriber or a newly visible page, whose state is missing or stale
    */
-  #tell(inMs: number): void {
+  #schedule(delayMs: number): void {
     this.#due = true
     this.#cancel?.()
     this.#cancel = null
     if (!this.#visible || this.#subscribers.size === 0) return
-    this.#bunch.from = -Infinity
-    this.#cancel = this.clock.after(inMs, () => this.#ring())
+    this.#burst.from = -Infinity
+    this.#cancel = this.clock.after(delayMs, () => this.#onTimer())
   }
 
-  #ring(): void {
-    const { from, to } = this.#bunch
-    const leftMs = Math.min(to + GATHER_MS, from + this.bunchMs) - this.clock.now()
+  #onTimer(): void {
+    const { from, to } = this.#burst
+    const leftMs = Math.min(to + COALESCE_MS, from + this.maxBurstMs) - this.clock.now()
     // The remaining time exceeds COALESCE_MS only if the clock was set back.
-    this.#cancel = leftMs > 0 && leftMs <= GATHER_MS ? this.clock.after(leftMs, () => this.#ring()) : null
+    this.#cancel = leftMs > 0 && leftMs <= COALESCE_MS ? this.clock.after(leftMs, () => this.#onTimer()) : null
     if (this.#cancel === null && this.#due && this.#visible) this.#push()
   }
 
   #push(): void {
     this.#due = false
     const slices = this.source.slices()
-    const texts = Object.entries(slices).map(([name, slice]) => [name as SliceName, this.#textOf(name as SliceName, slice)] as const)
+    const texts = Object.entries(slices).map(([name, slice]) => [name as SliceName, this.#serialise(name as SliceName, slice)] as const)
     const pulses = this.#pulses
     const droppedPulses = this.#dropped
     this.#pulses = []
     this.#dropped = 0
     const now = this.clock.now()
-    const toldAt = this.#toldAt
-    this.#lookedAt = now
+    const lastSentAt = this.#lastSentAt
+    this.#lastDerivedAt = now
     for (const [id, subscriber] of this.#subscribers) {
       if (subscriber.busy) {
         this.#due = true
@@ -186,14 +186,14 @@ export class Publisher<U extends Update> {
       const changed = texts.filter(([name, text]) => subscriber.sent.get(name) !== text)
       const events = this.source.eventsSince(subscriber.lastSeq)
       if (changed.length === 0 && events.length === 0 && pulses.length === 0) continue
-      const awaited = changed.map(([name, text]) => [name, awaitedOf(name, slices[name]) ?? text] as const)
-      const isAwaited = events.length > 0 || pulses.length > 0 || awaited.some(([name, text]) => subscriber.awaited.get(name) !== text)
+      const urgent = changed.map(([name, text]) => [name, urgentFieldsOf(name, slices[name]) ?? text] as const)
+      const isUrgent = events.length > 0 || pulses.length > 0 || urgent.some(([name, text]) => subscriber.urgent.get(name) !== text)
       // Counter-only changes wait for the next update, which is never far off.
-      if (!isAwaited && now - toldAt < COUNTS_MS) continue
-      for (const [name, text] of awaited) subscriber.awaited.set(name, text)
+      if (!isUrgent && now - lastSentAt < MAX_COUNTER_AGE_MS) continue
+      for (const [name, text] of urgent) subscriber.urgent.set(name, text)
       for (const [name, text] of changed) subscriber.sent.set(name, text)
       subscriber.lastSeq = events.at(-1)?.seq ?? subscriber.lastSeq
-      this.#toldAt = now
+      this.#lastSentAt = now
       const update = { version: ++this.#version, slices: Object.fromEntries(changed.map(([name]) => [name, slices[name]])), events, pulses, droppedPulses }
       void this.#deliver(id, subscriber, this.source.decorate(update))
     }
@@ -204,12 +204,12 @@ export class Publisher<U extends Update> {
    * Serialises a slice for comparison. A slice that is derived once per state keeps its object
    * identity, so its text is cached.
    */
-  #textOf(name: SliceName, slice: unknown): string {
-    const last = this.#texts.get(name)
+  #serialise(name: SliceName, slice: unknown): string {
+    const last = this.#serialised.get(name)
     if (last !== undefined && last.slice === slice) return last.text
-    const compared = COMPARED[name] as ((slice: unknown) => unknown) | undefined
+    const compared = COMPARED_FIELDS[name] as ((slice: unknown) => unknown) | undefined
     const text = JSON.stringify(compared ? compared(slice) : slice)
-    this.#texts.set(name, { slice, text })
+    this.#serialised.set(name, { slice, text })
     return text
   }
 
@@ -230,7 +230,7 @@ export class Publisher<U extends Update> {
  * Serialises the slice's urgent fields.
  * @returns null if the whole slice is urgent
  */
-function awaitedOf(name: SliceName, slice: unknown): string | null {
-  const awaited = AWAITED[name] as ((slice: unknown) => unknown) | undefined
-  return awaited === undefined ? null : JSON.stringify(awaited(slice))
+function urgentFieldsOf(name: SliceName, slice: unknown): string | null {
+  const urgent = URGENT_FIELDS[name] as ((slice: unknown) => unknown) | undefined
+  return urgent === undefined ? null : JSON.stringify(urgent(slice))
 }

@@ -35,6 +35,6 @@ it('defines the sentences for the reason codes in only one file', () => {
       .filter(name => /\.(ts|svelte)$/.test(name))
       .map(name => join(root, folder, name))
   )
-  const worded = files.filter(file => /'(store-doubtful|not-synced|no-turn)':/.test(readFileSync(file, 'utf8')))
-  expect(worded.map(file => file.slice(root.length + 1))).toEqual(['src/node/views/reasons.ts'])
+  const definingFiles = files.filter(file => /'(store-doubtful|not-synced|no-turn)':/.test(readFileSync(file, 'utf8')))
+  expect(definingFiles.map(file => file.slice(root.length + 1))).toEqual(['src/node/views/reasons.ts'])
 })

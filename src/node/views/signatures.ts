@@ -9,7 +9,7 @@ import { createAsyncVerifier, createOffloadingVerifier } from '../../core/crypto
 import type { AsyncFastVerifier, AsyncVerifier } from '../../core/crypto/verifier'
 
 /** The counts shown before any have been collected. */
-export const NO_SIGNATURES: SignatureCountView = { known: 0, here: 0, elsewhere: 0 }
+export const ZERO_SIGNATURE_COUNTS: SignatureCountView = { known: 0, here: 0, elsewhere: 0 }
 
 /**
  * Creates a verifier that checks small batches on this thread and offloads whole blocks to the
@@ -17,7 +17,7 @@ export const NO_SIGNATURES: SignatureCountView = { known: 0, here: 0, elsewhere:
  * @param fast the platform's verifier, or null if it has none
  * @param elsewhere the compute thread, or null if there is none
  */
-export function signatureJudge(
+export function createNodeVerifier(
   fast: AsyncFastVerifier | null,
   elsewhere: ComputeThread | null
 ): { verifier: AsyncVerifier; signatures: () => SignatureCountView } {
@@ -25,7 +25,7 @@ export function signatureJudge(
   const here = createAsyncVerifier({ cache, fast })
   const signatures = (): SignatureCountView => {
     const { hits, misses } = cache.stats()
-    return { known: hits, here: misses, elsewhere: elsewhere?.judged ?? 0 }
+    return { known: hits, here: misses, elsewhere: elsewhere?.verifiedCount ?? 0 }
   }
   return { verifier: elsewhere === null ? here : createOffloadingVerifier({ cache, here, elsewhere }), signatures }
 }

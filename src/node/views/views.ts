@@ -7,7 +7,7 @@ import type { BlockEntry } from '../../core/chain/blockTree'
 import { recoveryModeOf } from '../../core/consensus/recoveryMode'
 import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import { FAMILIES, parametersOf } from '../../core/families/registry'
-import { isNobody } from '../../core/genesis'
+import { isZeroKey } from '../../core/genesis'
 import { nameFromBytes } from '../../core/names'
 import { AGENT_ACTIVE, AGENT_INACTIVE, AGENT_INVITED, AGENT_LEFT, AGENT_MAINTENANCE, AGENT_PENALISED } from '../../core/schema'
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
@@ -29,7 +29,7 @@ import type {
   RoomRules,
   RoomTerms,
   RoundView,
-  SeatView,
+  ValidatorSlotView,
   Status,
   SyncingView
 } from '../../bridge/views'
@@ -45,30 +45,30 @@ const CHAIN_VIEW_DEPTH = 40
  * The maximum number of blocks in a chain view. A class of 30 nodes that all propose produces 30
  * blocks per height.
  */
-const CHAIN_VIEW_BLOCKS = 400
+const MAX_CHAIN_VIEW_BLOCKS = 400
 /** The maximum number of a round's candidates that are listed. */
-const CANDIDATES_SHOWN = 40
+const MAX_CANDIDATES_SHOWN = 40
 
-const knownNames = new WeakMap<AgentRecord, string | null>()
+const nameCache = new WeakMap<AgentRecord, string | null>()
 
 /**
  * Caches decoded names by record. Views request the same names repeatedly, and a state returns the
  * same record object until the record changes.
  */
-function nameIn(record: AgentRecord): string | null {
-  let name = knownNames.get(record)
-  if (name === undefined) knownNames.set(record, (name = nameFromBytes(record.name)))
+function cachedName(record: AgentRecord): string | null {
+  let name = nameCache.get(record)
+  if (name === undefined) nameCache.set(record, (name = nameFromBytes(record.name)))
   return name
 }
 
 export function nameOf(core: NodeCore, publicKey: Uint8Array): string {
   const record = core.agent(publicKey)
-  return (record === null ? null : nameIn(record)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
+  return (record === null ? null : cachedName(record)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
 }
 
 // ------------------------------------------------------------------------------------------ status
 
-export interface Surroundings {
+export interface NodeEnvironment {
   peerId: string
   name: string
   role: Status['role']
@@ -78,20 +78,20 @@ export interface Surroundings {
   storeSound: boolean
 }
 
-function reasonFor(core: NodeCore, around: Surroundings, now: number): Pick<Status, 'reason' | 'reasonCode'> {
+function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): Pick<Status, 'reason' | 'reasonCode'> {
   const record = core.agent(core.publicKey)
   const { present, weight } = core.presence(now)
-  if (!around.storeSound) return reasonOf('store-doubtful')
+  if (!environment.storeSound) return reasonOf('store-doubtful')
   if (core.stateSync !== null) return reasonOf('syncing', `${core.stateSync.done} of ${core.stateSync.total} parts of a recent snapshot downloaded and verified`)
   if (core.syncTarget > core.tree.final.height + 2) return reasonOf('syncing', `final block ${core.tree.final.height} of ${core.syncTarget}`)
   const invited = mayRegister(core.genesis, core.publicKey)
-  if (record === null) return invited && around.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)
+  if (record === null) return invited && environment.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)
   if (record.status === AGENT_PENALISED) return reasonOf('penalised')
   if (core.leaving || record.status === AGENT_LEFT) return reasonOf('left')
   if (record.status === AGENT_INACTIVE || record.status === AGENT_MAINTENANCE) return reasonOf('resting')
   if (core.stalled) {
     const needed = quorumWeight(weight)
-    return core.isCalled && present >= needed ? reasonOf('called', nameOf(core, core.genesis.authority)) : reasonOf('no-quorum', present, weight, needed)
+    return core.isAwaitingAuthority && present >= needed ? reasonOf('called', nameOf(core, core.genesis.authority)) : reasonOf('no-quorum', present, weight, needed)
   }
   const sync = core.sync.latest
   if (sync !== null && !sync.eligible) return reasonOf('not-synced', gateReason(sync))
@@ -100,12 +100,12 @@ function reasonFor(core: NodeCore, around: Surroundings, now: number): Pick<Stat
 }
 
 /** @param at the current time in ms by this node's clock */
-export function statusView(core: NodeCore, around: Surroundings, at: number): Status {
+export function statusView(core: NodeCore, environment: NodeEnvironment, at: number): Status {
   const now = core.roomTime(at)
   const { final } = core.tree
   const head = core.head()
   const { weight, present, validators } = core.presence(now)
-  const reason = reasonFor(core, around, now)
+  const reason = reasonFor(core, environment, now)
   const eligible = core.hasTurn() && ['eligible', 'no-quorum', 'called'].includes(reason.reasonCode)
   return {
     networkId: toHex(core.networkId),
@@ -114,26 +114,26 @@ export function statusView(core: NodeCore, around: Surroundings, at: number): St
     room: roomRules(core),
     publicKey: toHex(core.publicKey),
     agentId: toHex(agentIdOf(core.publicKey)),
-    peerId: around.peerId,
-    name: around.name,
-    role: around.role,
+    peerId: environment.peerId,
+    name: environment.name,
+    role: environment.role,
     height: head.height,
     headHash: head.hash,
     finalHeight: final.height,
     finalHash: final.hash,
     stateRoot: toHex(final.header.stateRoot),
-    peers: around.peers,
+    peers: environment.peers,
     eligible,
     ...reason,
     validator: core.rounds.isValidator(core.rounds.round),
-    seat: seatView(core),
+    seat: validatorSlotView(core),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
     paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
     mempool: core.mempool.size,
     syncing: syncingView(core, now),
     parted: null,
-    version: around.version,
+    version: environment.version,
     at,
     roomAheadMs: now - at
   }
@@ -174,7 +174,7 @@ export function roomOf(
     name: nameFromBytes(name) ?? '',
     rules: version,
     membership: MEMBERSHIP_NAMES[membership] ?? 'open',
-    authority: isNobody(authority) ? null : { publicKey: toHex(authority), name: nameOf(authority), mine: equalBytes(authority, self) },
+    authority: isZeroKey(authority) ? null : { publicKey: toHex(authority), name: nameOf(authority), mine: equalBytes(authority, self) },
     leakAfter: leakAfter === 0 ? null : leakAfter,
     carriesOn: recovery !== 'none',
     recovery,
@@ -209,7 +209,7 @@ function roomRules(core: NodeCore): RoomRules {
 export const FAMILY_VIEWS = FAMILIES.map(module => ({ name: module.name, modes: [...module.modes], parameters: parametersOf(module, module.defaultConfig(0)) }))
 
 /** A sample fee for measuring the proposer's share. It divides without a remainder. */
-const TRIAL_FEE = 1000n
+const SAMPLE_FEE = 1000n
 /**
  * Caches the payout per state. States are immutable and change once per block, whereas the status
  * is derived several times per second.
@@ -222,7 +222,7 @@ function payoutOf(core: NodeCore, state: WorldState): PayoutView {
   if (known !== undefined) return known
   const paid = (fees: bigint) => core.rounds.family.payouts(state, core.publicKey, fees, state.treasury)
   const sum = (fees: bigint) => paid(fees).reduce((all, { amount }) => all + amount, 0n)
-  const view = { amount: String(sum(0n)), recipients: paid(0n).length, feesToMakerMilli: Number(((sum(TRIAL_FEE) - sum(0n)) * 1000n) / TRIAL_FEE) }
+  const view = { amount: String(sum(0n)), recipients: paid(0n).length, feesToMakerMilli: Number(((sum(SAMPLE_FEE) - sum(0n)) * 1000n) / SAMPLE_FEE) }
   payouts.set(state, view)
   return view
 }
@@ -235,17 +235,17 @@ export function roomTerms({ registrationGrant, missedSlotPenalty, epochLength, l
  * The registry at the end of an epoch decides the validator set `lookahead` epochs after the next,
  * so some sets are known in advance (R9).
  */
-function seatView(core: NodeCore): SeatView {
+function validatorSlotView(core: NodeCore): ValidatorSlotView {
   const { epochLength, heartbeatTtl, lookahead, minCommittee } = core.genesis
   const head = core.head()
   const members = head.state?.agents().filter(agent => isAlive(agent, head.height, heartbeatTtl)).length ?? 0
   const registeredAt = core.agent(core.publicKey)?.registeredAt ?? null
   const epoch = epochOf(core.rounds.round, epochLength)
-  const firstOf = (other: number): number => other * epochLength + 1
-  const decided = Array.from({ length: lookahead + 1 }, (_, i) => epoch + i).find(other => core.rounds.isValidator(firstOf(other)))
-  const foreseen = registeredAt !== null && members >= minCommittee ? epoch + lookahead + 1 : undefined
-  const seated = decided ?? foreseen
-  return { registeredAt, votesFrom: seated === undefined ? null : firstOf(seated), members, membersNeeded: minCommittee }
+  const firstHeightOf = (other: number): number => other * epochLength + 1
+  const decided = Array.from({ length: lookahead + 1 }, (_, i) => epoch + i).find(other => core.rounds.isValidator(firstHeightOf(other)))
+  const predicted = registeredAt !== null && members >= minCommittee ? epoch + lookahead + 1 : undefined
+  const firstVotingEpoch = decided ?? predicted
+  return { registeredAt, votesFrom: firstVotingEpoch === undefined ? null : firstHeightOf(firstVotingEpoch), members, membersNeeded: minCommittee }
 }
 
 // ------------------------------------------------------------------------------------------ blocks
@@ -279,7 +279,7 @@ function acceptanceIn(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<str
   })
 }
 
-function countOf(core: NodeCore, block: BlockEntry | undefined): OpinionCount {
+function opinionCountOf(core: NodeCore, block: BlockEntry | undefined): OpinionCount {
   if (block === undefined) return { approve: 0, reject: 0 }
   const { approve, reject } = core.opinions.tally(block.height, block.hash)
   return { approve, reject }
@@ -305,7 +305,7 @@ export function blockView(core: NodeCore, entry: BlockEntry, finals: ReadonlySet
   }
 }
 
-const hasVoted = ({ rounds }: NodeCore, { height, hash }: BlockEntry): boolean => rounds.peek(height)?.promised.has(hash) === true
+const hasVoted = ({ rounds }: NodeCore, { height, hash }: BlockEntry): boolean => rounds.peek(height)?.ownNotarisations.has(hash) === true
 
 export function chainView(core: NodeCore): ChainView {
   const { final } = core.tree
@@ -319,7 +319,7 @@ export function chainView(core: NodeCore): ChainView {
     headHeight: head.height,
     finalHash: final.hash,
     finalHeight: final.height,
-    blocks: entries.slice(-CHAIN_VIEW_BLOCKS).map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) }))
+    blocks: entries.slice(-MAX_CHAIN_VIEW_BLOCKS).map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) }))
   }
 }
 
@@ -333,14 +333,14 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
     .sort((a, b) => family.compare(a.header, b.header))
   const mine = toHex(core.publicKey)
   const listed = family.ranking(state)
-  const places = listed.map(({ publicKey, ticket }, rank) => ({ publicKey, rank, ticket: toHex(ticket).slice(0, 8) }))
+  const ranked = listed.map(({ publicKey, ticket }, rank) => ({ publicKey, rank, ticket: toHex(ticket).slice(0, 8) }))
   // A proposer is missing from the ranking if claims decide the order or all listed turns have
   // passed. Its rank then comes from its block.
   for (const { header } of children) {
-    const known = places.some(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))
-    if (!known) places.push({ publicKey: header.proposer, rank: header.rank, ticket: '' })
+    const known = ranked.some(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))
+    if (!known) ranked.push({ publicKey: header.proposer, rank: header.rank, ticket: '' })
   }
-  const all = places.map(({ publicKey, rank, ticket }): Candidate => {
+  const all = ranked.map(({ publicKey, rank, ticket }): Candidate => {
     const proposer = toHex(publicKey)
     const block = children.find(entry => toHex(entry.header.proposer) === proposer)
     return {
@@ -350,13 +350,13 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
       ticket,
       hash: block?.hash ?? null,
       votes: block === undefined ? 0 : core.rounds.weights(block).notarised,
-      opinions: countOf(core, block),
+      opinions: opinionCountOf(core, block),
       disqualified: record?.disqualified.has(`${parent.hash}/${proposer}`) ?? false,
       mine: proposer === mine
     }
   })
   const ordered = all.sort((a, b) => a.rank - b.rank)
-  return ordered.filter((candidate, i) => i < CANDIDATES_SHOWN || candidate.mine)
+  return ordered.filter((candidate, i) => i < MAX_CANDIDATES_SHOWN || candidate.mine)
 }
 
 export function rulesAfter(core: NodeCore, parent: WorldState): FamilyRules {
@@ -372,7 +372,7 @@ export function roundView(core: NodeCore): RoundView | null {
   return {
     height: parent.height + 1,
     rules: rulesAfter(core, parent.state),
-    startAt: core.ownTime(rounds.startOf(parent)),
+    startAt: core.localTime(rounds.startOf(parent)),
     slotMs: rounds.slotMs,
     blockIntervalMs: rounds.dueAt(parent) - parent.header.timestamp,
     candidates: candidatesOn(core, parent, parent.state),

@@ -2,9 +2,9 @@
 import type { Failure } from '../../bridge/api'
 import { checkConfig, configWith, FAMILIES, familyModule } from '../../core/families/registry'
 import type { Intent } from '../messages'
-import { refuse } from './fields'
+import { reject } from './fields'
 
-export interface WantedConfiguration {
+export interface RequestedConfiguration {
   readonly family: string
   /**
    * Null selects the family's first mode. The other fields likewise fall back to the family's
@@ -16,16 +16,16 @@ export interface WantedConfiguration {
   readonly parameters: Readonly<Record<string, number>>
 }
 
-export function configuration({ family, mode, blockIntervalMs, slotMs, parameters }: WantedConfiguration): Intent | Failure {
+export function configureIntent({ family, mode, blockIntervalMs, slotMs, parameters }: RequestedConfiguration): Intent | Failure {
   const module = familyModule(family)
-  const number = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
-  if (module === null || number < 0) {
+  const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
+  if (module === null || modeIndex < 0) {
     const known = FAMILIES.map(each => `${each.name} (${each.modes.join(', ')})`).join('; ')
-    return refuse('bad-config', `Unknown family or mode. Choose one of: ${known}.`)
+    return reject('bad-config', `Unknown family or mode. Choose one of: ${known}.`)
   }
-  const set = configWith(module, number, parameters)
-  if (!set.ok) return refuse(set.code, `The configuration is invalid: ${set.detail}.`)
-  const config = { ...set.value, blockIntervalMs: blockIntervalMs ?? set.value.blockIntervalMs, slotMs: slotMs ?? set.value.slotMs }
-  const fault = checkConfig(config)
-  return fault === null ? { kind: 'configure', config } : refuse(fault.code, `The configuration is invalid: ${fault.detail}.`)
+  const base = configWith(module, modeIndex, parameters)
+  if (!base.ok) return reject(base.code, `The configuration is invalid: ${base.detail}.`)
+  const config = { ...base.value, blockIntervalMs: blockIntervalMs ?? base.value.blockIntervalMs, slotMs: slotMs ?? base.value.slotMs }
+  const failure = checkConfig(config)
+  return failure === null ? { kind: 'configure', config } : reject(failure.code, `The configuration is invalid: ${failure.detail}.`)
 }

@@ -3,36 +3,36 @@
  * social/memeContent.ts.
  */
 import type { MemeDraft, MemeLayer, MemeContentView } from '../../bridge/memes'
-import { field, listOf, optional, partsOf, text } from './fields'
+import { field, listOf, optional, objectOf, text } from './fields'
 import type { Reader } from './fields'
 
 const number: Reader<number> = raw => (typeof raw === 'number' ? raw : undefined)
-const placed = { x: number, y: number, size: number, turn: number, colour: number }
+const placement = { x: number, y: number, size: number, turn: number, colour: number }
 const LAYERS: Readonly<Record<MemeLayer['kind'], Reader<object>>> = {
-  text: partsOf({ ...placed, text, style: text }),
-  sticker: partsOf({ ...placed, sticker: number }),
-  stroke: partsOf({ ...placed, steps: listOf(number) })
+  text: objectOf({ ...placement, text, style: text }),
+  sticker: objectOf({ ...placement, sticker: number }),
+  stroke: objectOf({ ...placement, steps: listOf(number) })
 }
 const CONTENTS: Readonly<Record<MemeContentView['format'], Reader<object>>> = {
-  text: partsOf({ text }),
-  ascii: partsOf({ text }),
-  picture: partsOf({ picture: partsOf({ template: number, ground: number, layers: listOf(by('kind', LAYERS)) }) })
+  text: objectOf({ text }),
+  ascii: objectOf({ text }),
+  picture: objectOf({ picture: objectOf({ template: number, ground: number, layers: listOf(taggedUnion('kind', LAYERS)) }) })
 }
 
 /** Reads an object with the reader selected by the value of its field `name`. */
-function by<T>(name: string, readers: Readonly<Record<string, Reader<object>>>): Reader<T> {
-  const table = new Map<unknown, Reader<object>>(Object.entries(readers))
+function taggedUnion<T>(name: string, readers: Readonly<Record<string, Reader<object>>>): Reader<T> {
+  const readersByTag = new Map<unknown, Reader<object>>(Object.entries(readers))
   return raw => {
-    const which = (raw as Record<string, unknown> | null | undefined)?.[name]
-    const parts = table.get(which)?.(raw)
-    return parts && ({ [name]: which, ...parts } as T)
+    const tag = (raw as Record<string, unknown> | null | undefined)?.[name]
+    const parts = readersByTag.get(tag)?.(raw)
+    return parts && ({ [name]: tag, ...parts } as T)
   }
 }
 
-const none = optional(listOf(text), [])
+const optionalList = optional(listOf(text), [])
 
-export const DRAFT = field<MemeDraft>(
-  partsOf({ content: by<MemeContentView>('format', CONTENTS), caption: optional(text, ''), tags: none, references: none, targets: none }),
+export const MEME_DRAFT_FIELD = field<MemeDraft>(
+  objectOf({ content: taggedUnion<MemeContentView>('format', CONTENTS), caption: optional(text, ''), tags: optionalList, references: optionalList, targets: optionalList }),
   'bad-meme',
   'The draft must have content, and may have a caption, tags, references and targets. Example: { content: { format: ‘text’, text: ‘…’ } }.'
 )

@@ -5,7 +5,7 @@
  */
 import type { Failure } from '../../bridge/api'
 import { fromHex, utf8 } from '../../core/bytes'
-import { pastedHex } from '../../core/pasted'
+import { cleanPastedHex } from '../../core/pasted'
 
 export interface Field<T> {
   /** @returns undefined if the value is invalid */
@@ -16,7 +16,7 @@ export interface Field<T> {
 /** Maps a set of fields to the types of their values. */
 export type ValuesOf<F> = { [N in keyof F]: F[N] extends Field<infer T> ? T : never }
 
-export const refuse = (code: string, message: string): Failure => ({ ok: false, code, message })
+export const reject = (code: string, message: string): Failure => ({ ok: false, code, message })
 
 /**
  * Parses a value, but has no rejection message of its own. Readers are also used for list items and
@@ -27,10 +27,10 @@ export type Reader<T> = Field<T>['read']
 export const text: Reader<string> = raw => (typeof raw === 'string' ? raw : undefined)
 /** Reads a string as the UTF-8 bytes stored on the chain, up to `max` bytes. */
 export const utf8Text =
-  (most: number): Reader<Uint8Array> =>
+  (max: number): Reader<Uint8Array> =>
   raw => {
-    const written = typeof raw === 'string' ? utf8(raw) : null
-    return written !== null && written.length <= most ? written : undefined
+    const encoded = typeof raw === 'string' ? utf8(raw) : null
+    return encoded !== null && encoded.length <= max ? encoded : undefined
   }
 export const flag: Reader<boolean> = raw => (typeof raw === 'boolean' ? raw : undefined)
 /** Reads a non-negative integer of at most 18 digits, given as a number, bigint or string. */
@@ -43,7 +43,7 @@ export const thousandths: Reader<bigint> = raw => {
 }
 
 /** Reads an unsigned integer that fits into the given number of bytes. */
-export const whole =
+export const unsignedInteger =
   (bytes: 1 | 2 | 4): Reader<number> =>
   raw => {
     const number = Number(digits(raw))
@@ -52,22 +52,22 @@ export const whole =
 
 /** Reads 32 bytes in hex: a public key, or the id of a meme, alliance or conflict. */
 export const id: Reader<Uint8Array> = raw => {
-  const bytes = typeof raw === 'string' ? fromHex(pastedHex(raw)) : null
+  const bytes = typeof raw === 'string' ? fromHex(cleanPastedHex(raw)) : null
   return bytes?.length === 32 ? bytes : undefined
 }
 
 /** Reads hex of any length, tolerating the stray characters that come with pasted text. */
-export const bytes: Reader<Uint8Array> = raw => (typeof raw === 'string' ? (fromHex(pastedHex(raw)) ?? undefined) : undefined)
+export const bytes: Reader<Uint8Array> = raw => (typeof raw === 'string' ? (fromHex(cleanPastedHex(raw)) ?? undefined) : undefined)
 
 /**
  * Reads one of the given names and returns its numeric value on the chain.
  * @param first the value of the first name
  */
-export const numberOf =
+export const enumValue =
   (names: readonly string[], first: number): Reader<number> =>
   raw => {
-    const place = names.indexOf(raw as string)
-    return place < 0 ? undefined : first + place
+    const index = names.indexOf(raw as string)
+    return index < 0 ? undefined : first + index
   }
 
 /** Reads an object of named numbers. The caller validates its keys and values. */
@@ -75,14 +75,14 @@ export const dictionary: Reader<Readonly<Record<string, number>>> = raw =>
   typeof raw === 'object' && raw !== null && !Array.isArray(raw) ? (raw as Record<string, number>) : undefined
 
 export const listOf =
-  <T>(item: Reader<T>, most = Infinity): Reader<T[]> =>
+  <T>(item: Reader<T>, max = Infinity): Reader<T[]> =>
   raw => {
-    const items = Array.isArray(raw) && raw.length <= most ? raw.map(each => item(each)) : [undefined]
+    const items = Array.isArray(raw) && raw.length <= max ? raw.map(each => item(each)) : [undefined]
     return items.includes(undefined) ? undefined : (items as T[])
   }
 
 /** Reads an object, which is invalid as a whole if any of its properties is invalid. */
-export const partsOf =
+export const objectOf =
   <P extends Record<string, Reader<unknown>>>(parts: P): Reader<{ [N in keyof P]: P[N] extends Reader<infer T> ? T : never }> =>
   raw => {
     if (typeof raw !== 'object' || raw === null) return undefined
@@ -92,8 +92,8 @@ export const partsOf =
 
 /** Returns `fallback` if the value is omitted. */
 export const optional =
-  <T, U>(read: Reader<T>, instead: U): Reader<T | U> =>
+  <T, U>(read: Reader<T>, fallback: U): Reader<T | U> =>
   raw =>
-    raw === undefined ? instead : read(raw)
+    raw === undefined ? fallback : read(raw)
 
-export const field = <T>(read: Reader<T>, code: string, message: string): Field<T> => ({ read, rejection: refuse(code, message) })
+export const field = <T>(read: Reader<T>, code: string, message: string): Field<T> => ({ read, rejection: reject(code, message) })

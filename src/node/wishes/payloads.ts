@@ -22,15 +22,15 @@ import {
 import { TX_CONFIGURE, TX_HEARTBEAT, TX_LEAVE, TX_PLOT, TX_PRODUCER, TX_REGISTER, TX_SHARES, TX_TRANSFER } from '../../core/state/transactions'
 import type { Intent } from '../messages'
 
-export type Composed = Extract<Intent, { kind: 'compose' }>
+export type ComposedIntent = Extract<Intent, { kind: 'compose' }>
 
 /** Encodes a payload that does not depend on the node's state. */
-export function composed<P>(transaction: number, schema: Schema<P>, payload: P): Composed {
+export function composeIntent<P>(transaction: number, schema: Schema<P>, payload: P): ComposedIntent {
   return { kind: 'compose', transaction, payload: encode(schema, payload) }
 }
 
-export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): Composed {
-  return { ...composed(TX_TRANSFER, TransferPayload, { to, amount }), fee }
+export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): ComposedIntent {
+  return { ...composeIntent(TX_TRANSFER, TransferPayload, { to, amount }), fee }
 }
 
 /**
@@ -38,29 +38,29 @@ export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): Composed {
  * @param final the block that a heartbeat names
  * @param changeEpoch the epoch in which a configuration change takes effect
  */
-export function payloadOf(intent: Exclude<Intent, { kind: 'reanchor' }>, final: BlockEntry, changeEpoch: number): Result<Composed> {
+export function payloadOf(intent: Exclude<Intent, { kind: 'reanchor' }>, final: BlockEntry, changeEpoch: number): Result<ComposedIntent> {
   switch (intent.kind) {
     case 'compose':
       return ok(intent)
     case 'register': {
       const name = checkName(intent.name)
       if (!name.ok) return name
-      return ok(composed(TX_REGISTER, RegisterPayload, { name: nameToBytes(name.value), personality: intent.personality ?? 0, traitsHash: new Uint8Array(32) }))
+      return ok(composeIntent(TX_REGISTER, RegisterPayload, { name: nameToBytes(name.value), personality: intent.personality ?? 0, traitsHash: new Uint8Array(32) }))
     }
     case 'heartbeat':
-      return ok(composed(TX_HEARTBEAT, HeartbeatPayload, { height: final.height, hash: final.hashBytes }))
+      return ok(composeIntent(TX_HEARTBEAT, HeartbeatPayload, { height: final.height, hash: final.hashBytes }))
     case 'leave':
       return ok({ kind: 'compose', transaction: TX_LEAVE, payload: new Uint8Array(0) })
     case 'produce':
-      return ok(composed(TX_PRODUCER, ProducerPayload, { on: intent.on ? 1 : 0 }))
+      return ok(composeIntent(TX_PRODUCER, ProducerPayload, { on: intent.on ? 1 : 0 }))
     case 'plot': {
       const { seed, leaves, leafFunction, root } = intent
-      return ok(composed(TX_PLOT, PlotPayload, { seed, leaves, leafFunction, root }))
+      return ok(composeIntent(TX_PLOT, PlotPayload, { seed, leaves, leafFunction, root }))
     }
     case 'shares':
-      return ok(composed(TX_SHARES, SharesPayload, intent.payload))
+      return ok(composeIntent(TX_SHARES, SharesPayload, intent.payload))
     case 'configure':
-      return ok(composed(TX_CONFIGURE, ConfigurePayload, { epoch: changeEpoch, config: intent.config, approvals: [] }))
+      return ok(composeIntent(TX_CONFIGURE, ConfigurePayload, { epoch: changeEpoch, config: intent.config, approvals: [] }))
   }
 }
 

@@ -6,7 +6,7 @@ export function apiFailure(failure: Failure): ApiFailure {
   return {
     ok: false,
     code: failure.code,
-    message: SENTENCES[failure.code] ?? (failure.detail === '' ? `The request was rejected (${failure.code}).` : `The request was rejected: ${failure.detail}.`)
+    message: MESSAGES_BY_CODE[failure.code] ?? (failure.detail === '' ? `The request was rejected (${failure.code}).` : `The request was rejected: ${failure.detail}.`)
   }
 }
 
@@ -14,7 +14,7 @@ export function apiFailure(failure: Failure): ApiFailure {
  * Messages for the failures that users are likely to see. Each gives the cause and, where possible,
  * what to do.
  */
-const SENTENCES: Record<string, string> = {
+const MESSAGES_BY_CODE: Record<string, string> = {
   'insufficient-balance': 'Your balance is too low for this amount and fee. Send less, or propose blocks to earn more.',
   'unknown-sender': 'This agent is not registered yet. Wait until its registration is in a block.',
   'already-registered': 'This agent is already registered.',

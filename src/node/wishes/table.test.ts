@@ -12,40 +12,40 @@ import { signTransaction } from '../../core/signing'
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
 import { civicSentence } from '../views/civicSentences'
-import { readWish } from './table'
-import type { Asker, WISHES } from './table'
+import { parseIntent } from './table'
+import type { Requester, INTENT_SPECS } from './table'
 
 const room = new Room(4)
-const key = (who: number) => toHex(room.key(who))
+const key = (founder: number) => toHex(room.key(founder))
 
-const askerIn = (who: number): Asker => ({ publicKey: room.key(who), record: room.state.agent(room.key(who)), stateAt: () => room.state })
+const founderAt = (founder: number): Requester => ({ publicKey: room.key(founder), record: room.state.agent(room.key(founder)), stateAt: () => room.state })
 
 /** Returns the transaction for an intent, signed by the given founder. */
-function transactionOf(intent: TransactionIntent, who = 0): Transaction {
-  const parsed = readWish(intent, askerIn(who))
+function transactionOf(intent: TransactionIntent, founder = 0): Transaction {
+  const parsed = parseIntent(intent, founderAt(founder))
   if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error(parsed.ok ? 'the intent did not produce a composed transaction' : parsed.message)
   const { transaction: kind, payload } = parsed.value
-  const unsigned = { kind, sender: room.key(who), nonce: room.state.agent(room.key(who))!.nonce, fee: 0n, payload }
-  return signTransaction(room.network.networkId, unsigned, room.signers[who]!)
+  const unsigned = { kind, sender: room.key(founder), nonce: room.state.agent(room.key(founder))!.nonce, fee: 0n, payload }
+  return signTransaction(room.network.networkId, unsigned, room.signers[founder]!)
 }
 const sentenceOf = (transaction: Transaction) => civicSentence(transaction, 'Ada', () => 'Bob', String)
 
 describe('profile, interaction, poll and dispute intents', () => {
   it('changes only the profile fields that the intent specifies', () => {
     const away = transactionOf({ kind: 'profile', status: 'inactive', personality: 'chaotic' })
-    room.say(away).mine()
+    room.submit(away).mine()
     expect(room.state.agent(room.key(0))).toMatchObject({ status: 4, personality: 3, lastActivity: 1 })
-    room.say(transactionOf({ kind: 'profile', status: 'active' })).mine()
+    room.submit(transactionOf({ kind: 'profile', status: 'active' })).mine()
     expect(room.state.agent(room.key(0))).toMatchObject({ status: 1, personality: 3 })
-    expect(room.refusal(transactionOf({ kind: 'profile' }))).toBe('no-change')
+    expect(room.rejectionCode(transactionOf({ kind: 'profile' }))).toBe('no-change')
     expect(sentenceOf(away)).toBe('Ada is away')
   })
 
   it('turns interact, poll and answer intents into transactions that the chain executes', () => {
     const offer = transactionOf({ kind: 'interact', to: key(1), what: 'offer', amount: '5000' })
-    room.say(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
-    room.say(transactionOf({ kind: 'answer', option: 1 }, 3), transactionOf({ kind: 'interact', to: key(3), what: 'oppose' }, 1)).mine()
-    expect(customMemory(room.state, poll)).toMatchObject({ askedBy: room.place(2), answers: [{ agent: room.place(3), option: 1 }] })
+    room.submit(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
+    room.submit(transactionOf({ kind: 'answer', option: 1 }, 3), transactionOf({ kind: 'interact', to: key(3), what: 'oppose' }, 1)).mine()
+    expect(customMemory(room.state, poll)).toMatchObject({ askedBy: room.agentIndex(2), answers: [{ agent: room.agentIndex(3), option: 1 }] })
     expect(sentenceOf(offer)).toBe('Ada pays Bob 5000 for its favour')
     expect(sentenceOf(transactionOf({ kind: 'poll', question: 'Tea?', options: ['a', 'b'] }))).toBe('Ada asks the room: Tea?')
   })
@@ -72,7 +72,7 @@ const TERMS = { durationBlocks: 100, supportVote: true, exclusive: false, memeBo
 const SIGNED = toHex(encode(TransactionSchema, transactionOf({ kind: 'interact', to: key(1), what: 'support' })))
 
 /** One example of each kind, as a user would write it in the console. */
-const EXAMPLES: { [K in keyof typeof WISHES]: Extract<TransactionIntent, { kind: K }> | TransactionIntent } = {
+const EXAMPLES: { [K in keyof typeof INTENT_SPECS]: Extract<TransactionIntent, { kind: K }> | TransactionIntent } = {
   transfer: { kind: 'transfer', to: KEY, amount: '5000' },
   register: { kind: 'register', name: 'Ada' },
   leave: { kind: 'leave' },
@@ -102,21 +102,21 @@ const EXAMPLES: { [K in keyof typeof WISHES]: Extract<TransactionIntent, { kind:
   'break-alliance': { kind: 'break-alliance', alliance: ID }
 }
 
-const NOBODY: Asker = { publicKey: room.key(0), record: null, stateAt: () => room.state }
-const whatComesOfIt = (wish: unknown) => {
-  const read = readWish(wish, NOBODY)
-  if (!read.ok) expect(read.message, JSON.stringify(wish)).toMatch(/^[A-Z].{10,}[.!]$/)
+const UNREGISTERED: Requester = { publicKey: room.key(0), record: null, stateAt: () => room.state }
+const outcomeOf = (request: unknown) => {
+  const read = parseIntent(request, UNREGISTERED)
+  if (!read.ok) expect(read.message, JSON.stringify(request)).toMatch(/^[A-Z].{10,}[.!]$/)
   return read.ok ? 'taken' : read.code
 }
 
 describe('parseIntent', () => {
-  it.each(Object.entries(EXAMPLES))('accepts a %s intent in its documented form', (_, wish) => {
-    expect(whatComesOfIt(wish)).toBe('taken')
+  it.each(Object.entries(EXAMPLES))('accepts a %s intent in its documented form', (_, request) => {
+    expect(outcomeOf(request)).toBe('taken')
   })
 
   it('lists the known kinds when the kind is unknown', () => {
-    for (const wish of [undefined, null, 7, 'transfer', {}, { kind: 'tranfser' }, { kind: 'toString' }, { kind: ['leave'] }]) {
-      const read = readWish(wish, NOBODY)
+    for (const request of [undefined, null, 7, 'transfer', {}, { kind: 'tranfser' }, { kind: 'toString' }, { kind: ['leave'] }]) {
+      const read = parseIntent(request, UNREGISTERED)
       expect(read).toMatchObject({ ok: false, code: 'bad-intent' })
       if (!read.ok) for (const kind of Object.keys(EXAMPLES)) expect(read.message).toContain(kind)
     }
@@ -124,33 +124,33 @@ describe('parseIntent', () => {
 
   it('accepts or rejects a missing or mistyped field without throwing', () => {
     const others = [undefined, null, '', 'zz', -1, 1.5, Number.NaN, 2 ** 60, true, [], [null], {}, { kind: 'text' }, ID, 'x'.repeat(3000)]
-    for (const wish of Object.values(EXAMPLES))
-      for (const field of Object.keys(wish).filter(name => name !== 'kind'))
-        for (const other of others) expect(whatComesOfIt({ ...wish, [field]: other })).toMatch(/^[a-z-]+$/)
+    for (const request of Object.values(EXAMPLES))
+      for (const field of Object.keys(request).filter(name => name !== 'kind'))
+        for (const other of others) expect(outcomeOf({ ...request, [field]: other })).toMatch(/^[a-z-]+$/)
   })
 
   it('rejects a meme draft with malformed layers', () => {
     const layer = { kind: 'text', x: 500, y: 500, size: 100, turn: 0, colour: 1, text: 'hm', style: 'bold' }
     const pictureOf = (layers: unknown) => ({ kind: 'meme', draft: { content: { format: 'picture', picture: { template: 1, ground: 0, layers } } } })
-    expect(whatComesOfIt(pictureOf([layer]))).toBe('taken')
-    expect(whatComesOfIt({ kind: 'meme', draft: { content: { format: 'text', text: 'short' } } })).toBe('taken')
+    expect(outcomeOf(pictureOf([layer]))).toBe('taken')
+    expect(outcomeOf({ kind: 'meme', draft: { content: { format: 'text', text: 'short' } } })).toBe('taken')
     for (const layers of [undefined, 'none', [null], [{ ...layer, kind: 'film' }], [{ ...layer, text: 7 }], [{ kind: 'stroke', steps: 'abc' }]])
-      expect(whatComesOfIt(pictureOf(layers))).toBe('bad-meme')
+      expect(outcomeOf(pictureOf(layers))).toBe('bad-meme')
   })
 
   it('treats a produce intent without the on field as opting out', () => {
-    expect(readWish({ kind: 'produce' }, NOBODY)).toEqual(readWish({ kind: 'produce', on: false }, NOBODY))
+    expect(parseIntent({ kind: 'produce' }, UNREGISTERED)).toEqual(parseIntent({ kind: 'produce', on: false }, UNREGISTERED))
   })
 
   it('accepts a pasted key with whitespace, quotes or a 0x prefix', () => {
-    const to = (key: string) => readWish({ kind: 'transfer', to: key, amount: 5 }, NOBODY)
+    const to = (key: string) => parseIntent({ kind: 'transfer', to: key, amount: 5 }, UNREGISTERED)
     for (const key of [` ${KEY}\n`, `0x${KEY.toUpperCase()}`, `"${KEY}".`, `${KEY.slice(0, 30)}\n> ${KEY.slice(30)}`]) expect(to(key), key).toEqual(to(KEY))
     expect(to(KEY)).toMatchObject({ ok: true })
     expect(to(KEY.slice(1))).toMatchObject({ ok: false, code: 'bad-recipient' })
   })
 
   it('accepts an amount given as a number', () => {
-    expect(readWish({ kind: 'deposit', amount: 5000 }, NOBODY)).toEqual(readWish({ kind: 'deposit', amount: '5000' }, NOBODY))
+    expect(parseIntent({ kind: 'deposit', amount: 5000 }, UNREGISTERED)).toEqual(parseIntent({ kind: 'deposit', amount: '5000' }, UNREGISTERED))
   })
 
   it.each<[string, unknown, string]>([
@@ -169,19 +169,19 @@ describe('parseIntent', () => {
     ['a guest key that is too short', { kind: 'invite', publicKey: 'ab', name: 'Ada' }, 'bad-recipient'],
     ['an unknown family', { kind: 'configure', family: 'yesterday' }, 'bad-config'],
     ['a parameter that is not a number', { kind: 'configure', family: 'vision', parameters: { backups: 'many' } }, 'bad-config']
-  ])('rejects %s with the matching code', (_, wish, code) => {
-    expect(whatComesOfIt(wish)).toBe(code)
+  ])('rejects %s with the matching code', (_, request, code) => {
+    expect(outcomeOf(request)).toBe(code)
   })
 
   it('rejects an intent that a light node cannot submit before checking its fields', () => {
-    const light = { ...NOBODY, stateAt: null }
-    expect(readWish({ kind: 'configure' }, light)).toMatchObject({ ok: false, code: 'light' })
-    expect(readWish({ kind: 'meme' }, light)).toMatchObject({ ok: false, code: 'bad-meme' })
+    const light = { ...UNREGISTERED, stateAt: null }
+    expect(parseIntent({ kind: 'configure' }, light)).toMatchObject({ ok: false, code: 'light' })
+    expect(parseIntent({ kind: 'meme' }, light)).toMatchObject({ ok: false, code: 'bad-meme' })
   })
 
   it('lets a light node submit transfers and social intents', () => {
-    const light = { ...NOBODY, stateAt: null }
-    const said = [
+    const light = { ...UNREGISTERED, stateAt: null }
+    const lightKinds = [
       'transfer',
       'meme',
       'react',
@@ -193,10 +193,10 @@ describe('parseIntent', () => {
       'poll',
       'answer'
     ] as const
-    expect(said.filter(kind => !readWish(EXAMPLES[kind], light).ok)).toEqual([])
+    expect(lightKinds.filter(kind => !parseIntent(EXAMPLES[kind], light).ok)).toEqual([])
   })
 
   it('accepts a profile intent from an agent that is not registered yet', () => {
-    expect(readWish({ kind: 'profile', personality: 'lawful' }, NOBODY)).toMatchObject({ ok: true, value: { transaction: TX_PROFILE } })
+    expect(parseIntent({ kind: 'profile', personality: 'lawful' }, UNREGISTERED)).toMatchObject({ ok: true, value: { transaction: TX_PROFILE } })
   })
 })

@@ -52,16 +52,16 @@ import { stateAt } from '../blocks/findBlock'
 import type { Intent } from '../messages'
 import type { NodeCore } from '../nodeCore'
 import { payloadOfDraft } from '../social/content'
-import { configuration } from './configuration'
-import { DRAFT } from './draft'
-import { clash, divergence, falseClaim } from './evidence'
-import { bytes, dictionary, field, flag, id, listOf, numberOf, optional, partsOf, refuse, text, thousandths, utf8Text, whole } from './fields'
+import { configureIntent } from './configuration'
+import { MEME_DRAFT_FIELD } from './draft'
+import { clashEvidence, divergenceEvidence, falseClaimEvidence } from './evidence'
+import { bytes, dictionary, field, flag, id, listOf, enumValue, optional, objectOf, reject, text, thousandths, utf8Text, unsignedInteger } from './fields'
 import type { Field, ValuesOf } from './fields'
-import { composed, transferOf } from './payloads'
+import { composeIntent, transferOf } from './payloads'
 import { apiFailure } from './refusals'
 
 /** The agent on whose behalf an intent is parsed. */
-export interface Asker {
+export interface Requester {
   readonly publicKey: Uint8Array
   /** Null if the agent is not registered yet. */
   readonly record: AgentRecord | null
@@ -73,36 +73,36 @@ export interface Asker {
 }
 
 /** Returns the agent of a full node as a requester. */
-export const askerOf = (core: NodeCore): Asker => ({
+export const requesterOf = (core: NodeCore): Requester => ({
   publicKey: core.publicKey,
   record: core.agent(core.publicKey),
   stateAt: height => stateAt(core, height)
 })
 
-type Made = Intent | Failure
+type IntentOrFailure = Intent | Failure
 type Kind = TransactionIntent['kind']
 /** The field names of one kind of intent. */
 type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U } ? (K extends U ? Exclude<keyof T, 'kind'> : never) : never
 
-interface Wish {
+interface IntentSpec {
   readonly fields: Readonly<Record<string, Field<unknown>>>
-  make(values: never, asker: Asker): Made
+  make(values: never, requester: Requester): IntentOrFailure
   /** Whether a light node can submit this intent too. */
   readonly light: boolean
 }
 
-const wish = <F extends Record<string, Field<unknown>>>(fields: F, make: (values: ValuesOf<F>, asker: Asker) => Made, light = false) => ({
+const defineIntent = <F extends Record<string, Field<unknown>>>(fields: F, make: (values: ValuesOf<F>, requester: Requester) => IntentOrFailure, light = false) => ({
   fields,
   make,
   light
 })
 
-const bad = 'bad-intent'
+const BAD_INTENT = 'bad-intent'
 const amount = field(thousandths, 'bad-amount', 'The amount and fee must be whole numbers of thousandths, with at most 18 digits.')
 const name = field(text, 'bad-name', 'The name must be a string of 1 to 32 bytes.')
 const alliance = field(id, 'unknown-alliance', 'The alliance id must be 64 hex digits.')
-const personality = numberOf(['unset', ...PERSONALITY_TYPES], 0)
-const noPersonality = `The personality must be one of ${PERSONALITY_TYPES.join(', ')}, or unset.`
+const personality = enumValue(['unset', ...PERSONALITY_TYPES], 0)
+const badPersonalityMessage = `The personality must be one of ${PERSONALITY_TYPES.join(', ')}, or unset.`
 const statuses = new Map([
   ['active', AGENT_ACTIVE],
   ['inactive', AGENT_INACTIVE],
@@ -110,16 +110,16 @@ const statuses = new Map([
 ])
 const reactions = new Map(REACTIONS.filter(({ name }) => name !== 'reference').map(({ name, number }) => [name, number]))
 
-const deposit = (transaction: number) => wish({ amount }, values => composed(transaction, DepositPayload, values))
-const onAlliance = (transaction: number) => wish({ alliance }, values => composed(transaction, AllianceReferencePayload, values), true)
+const deposit = (transaction: number) => defineIntent({ amount }, values => composeIntent(transaction, DepositPayload, values))
+const allianceIntent = (transaction: number) => defineIntent({ alliance }, values => composeIntent(transaction, AllianceReferencePayload, values), true)
 const pollStep = (action: Partial<PollAction>) =>
-  composed(TX_CUSTOM, CustomPayload, {
+  composeIntent(TX_CUSTOM, CustomPayload, {
     kind: poll.number,
     action: encode(PollAction, { step: POLL_ANSWER, question: new Uint8Array(0), options: [], option: 0, ...action })
   })
 
-export const WISHES = {
-  transfer: wish(
+export const INTENT_SPECS = {
+  transfer: defineIntent(
     {
       to: field(id, 'bad-recipient', 'The recipient must be a public key of 64 hex digits.'),
       amount,
@@ -128,163 +128,163 @@ export const WISHES = {
     ({ to, amount, fee }) => transferOf(to, amount, fee),
     true
   ),
-  register: wish({ name, personality: field(optional(personality, 0), bad, noPersonality) }, values => ({ kind: 'register', ...values }), true),
-  leave: wish({}, () => ({ kind: 'leave' }), true),
-  heartbeat: wish({}, () => ({ kind: 'heartbeat' })),
-  produce: wish({ on: field(optional(flag, false), bad, 'The field “on” must be true to opt in to proposing blocks, or false to opt out.') }, ({ on }) => ({
+  register: defineIntent({ name, personality: field(optional(personality, 0), BAD_INTENT, badPersonalityMessage) }, values => ({ kind: 'register', ...values }), true),
+  leave: defineIntent({}, () => ({ kind: 'leave' }), true),
+  heartbeat: defineIntent({}, () => ({ kind: 'heartbeat' })),
+  produce: defineIntent({ on: field(optional(flag, false), BAD_INTENT, 'The field “on” must be true to opt in to proposing blocks, or false to opt out.') }, ({ on }) => ({
     kind: 'produce',
     on
   })),
   deposit: deposit(TX_DEPOSIT),
   withdraw: deposit(TX_WITHDRAW),
 
-  invite: wish({ publicKey: field(id, 'bad-recipient', 'The guest’s public key must be 64 hex digits.'), name }, ({ publicKey, name }) => {
-    if (!isAcceptableKey(publicKey)) return refuse('bad-key', 'This is not a valid public key. A digit may be wrong, so copy it again from the guest’s Node screen.')
-    const called = checkName(name)
-    return called.ok
-      ? composed(TX_INVITE, InvitePayload, { publicKey, name: nameToBytes(called.value) })
-      : refuse(called.code, `The guest’s name is invalid: ${called.detail}.`)
+  invite: defineIntent({ publicKey: field(id, 'bad-recipient', 'The guest’s public key must be 64 hex digits.'), name }, ({ publicKey, name }) => {
+    if (!isAcceptableKey(publicKey)) return reject('bad-key', 'This is not a valid public key. A digit may be wrong, so copy it again from the guest’s Node screen.')
+    const checkedName = checkName(name)
+    return checkedName.ok
+      ? composeIntent(TX_INVITE, InvitePayload, { publicKey, name: nameToBytes(checkedName.value) })
+      : reject(checkedName.code, `The guest’s name is invalid: ${checkedName.detail}.`)
   }),
-  configure: wish(
+  configure: defineIntent(
     {
       family: field(text, 'bad-config', 'The family must be given by name, such as midnight.'),
       mode: field(optional(text, null), 'bad-config', 'The mode must be given by name.'),
-      blockIntervalMs: field(optional(whole(4), null), 'bad-config', 'The block interval must be a whole number of milliseconds.'),
-      slotMs: field(optional(whole(4), null), 'bad-config', 'The slot duration must be a whole number of milliseconds.'),
+      blockIntervalMs: field(optional(unsignedInteger(4), null), 'bad-config', 'The block interval must be a whole number of milliseconds.'),
+      slotMs: field(optional(unsignedInteger(4), null), 'bad-config', 'The slot duration must be a whole number of milliseconds.'),
       parameters: field(optional(dictionary, {}), 'bad-config', 'The parameters must be an object of named numbers, such as { backups: 3 }.')
     },
-    configuration
+    configureIntent
   ),
-  reanchor: wish({}, () => ({ kind: 'reanchor' })),
+  reanchor: defineIntent({}, () => ({ kind: 'reanchor' })),
 
-  profile: wish(
+  profile: defineIntent(
     {
       status: field(
         optional(raw => statuses.get(raw as string), null),
-        bad,
+        BAD_INTENT,
         `The status must be one of ${[...statuses.keys()].join(', ')}.`
       ),
-      personality: field(optional(personality, null), bad, noPersonality)
+      personality: field(optional(personality, null), BAD_INTENT, badPersonalityMessage)
     },
     ({ status, personality }, { record }) =>
-      composed(TX_PROFILE, ProfilePayload, {
+      composeIntent(TX_PROFILE, ProfilePayload, {
         status: status ?? record?.status ?? AGENT_ACTIVE,
         personality: personality ?? record?.personality ?? 0,
         traitsHash: new Uint8Array(32)
       })
   ),
-  interact: wish(
+  interact: defineIntent(
     {
-      to: field(id, bad, 'The other agent must be given as a public key of 64 hex digits.'),
-      what: field(numberOf(SOCIAL_KINDS, 1), bad, `The field “what” must be one of ${SOCIAL_KINDS.join(', ')}.`),
-      amount: field(optional(thousandths, 0n), bad, 'The amount must be a whole number of thousandths.')
+      to: field(id, BAD_INTENT, 'The other agent must be given as a public key of 64 hex digits.'),
+      what: field(enumValue(SOCIAL_KINDS, 1), BAD_INTENT, `The field “what” must be one of ${SOCIAL_KINDS.join(', ')}.`),
+      amount: field(optional(thousandths, 0n), BAD_INTENT, 'The amount must be a whole number of thousandths.')
     },
-    ({ to, what, amount }) => composed(TX_SOCIAL, SocialPayload, { to, kind: what, amount }),
+    ({ to, what, amount }) => composeIntent(TX_SOCIAL, SocialPayload, { to, kind: what, amount }),
     true
   ),
-  poll: wish(
+  poll: defineIntent(
     {
-      question: field(utf8Text(MAX_POLL_QUESTION_BYTES), bad, `The question must be a string of at most ${MAX_POLL_QUESTION_BYTES} bytes.`),
+      question: field(utf8Text(MAX_POLL_QUESTION_BYTES), BAD_INTENT, `The question must be a string of at most ${MAX_POLL_QUESTION_BYTES} bytes.`),
       options: field(
         listOf(utf8Text(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS),
-        bad,
+        BAD_INTENT,
         `The options must be a list of at most ${MAX_POLL_OPTIONS} strings of at most ${MAX_POLL_OPTION_BYTES} bytes each.`
       )
     },
     values => pollStep({ step: POLL_ASK, ...values }),
     true
   ),
-  answer: wish({ option: field(whole(1), bad, 'The option must be given by its index, starting at 0.') }, pollStep, true),
+  answer: defineIntent({ option: field(unsignedInteger(1), BAD_INTENT, 'The option must be given by its index, starting at 0.') }, pollStep, true),
 
-  dispute: wish(
+  dispute: defineIntent(
     {
-      member: field(id, bad, 'The member must be given as a public key of 64 hex digits.'),
-      first: { ...alliance, rejection: refuse(bad, alliance.rejection.message) },
-      second: { ...alliance, rejection: refuse(bad, alliance.rejection.message) }
+      member: field(id, BAD_INTENT, 'The member must be given as a public key of 64 hex digits.'),
+      first: { ...alliance, rejection: reject(BAD_INTENT, alliance.rejection.message) },
+      second: { ...alliance, rejection: reject(BAD_INTENT, alliance.rejection.message) }
     },
-    ({ member, first, second }) => clash(member, first, second)
+    ({ member, first, second }) => clashEvidence(member, first, second)
   ),
-  'dispute-divergent': wish(
+  'dispute-divergent': defineIntent(
     {
       first: field(bytes, 'bad-conflict', 'The first transaction must be given as its hex encoding.'),
       second: field(bytes, 'bad-conflict', 'The second transaction must be given as its hex encoding.')
     },
-    ({ first, second }) => divergence(first, second)
+    ({ first, second }) => divergenceEvidence(first, second)
   ),
-  'dispute-claim': wish({ claim: field(bytes, 'bad-conflict', 'The claim must be given as its hex encoding.') }, ({ claim }, { stateAt }) =>
-    falseClaim(claim, stateAt ?? (() => null))
+  'dispute-claim': defineIntent({ claim: field(bytes, 'bad-conflict', 'The claim must be given as its hex encoding.') }, ({ claim }, { stateAt }) =>
+    falseClaimEvidence(claim, stateAt ?? (() => null))
   ),
-  judge: wish(
+  judge: defineIntent(
     {
-      conflict: field(id, bad, 'The conflict id must be 64 hex digits.'),
-      choice: field(numberOf(CHOICES, 1), bad, `The choice must be one of ${CHOICES.join(', ')}.`)
+      conflict: field(id, BAD_INTENT, 'The conflict id must be 64 hex digits.'),
+      choice: field(enumValue(CHOICES, 1), BAD_INTENT, `The choice must be one of ${CHOICES.join(', ')}.`)
     },
-    values => composed(TX_CONFLICT_OPINION, ConflictOpinionPayload, values)
+    values => composeIntent(TX_CONFLICT_OPINION, ConflictOpinionPayload, values)
   ),
 
-  meme: wish(
-    { draft: DRAFT, attach: field(optional(flag, false), 'bad-meme', 'The field “attach” must be true or false. Use true to hold the meme for your next block.') },
+  meme: defineIntent(
+    { draft: MEME_DRAFT_FIELD, attach: field(optional(flag, false), 'bad-meme', 'The field “attach” must be true or false. Use true to hold the meme for your next block.') },
     ({ draft, attach }) => {
       const payload = payloadOfDraft(draft)
-      return payload.ok ? { ...composed(TX_MEME, MemePayload, payload.value), attach } : refuse(payload.code, `The meme is invalid: ${payload.detail}.`)
+      return payload.ok ? { ...composeIntent(TX_MEME, MemePayload, payload.value), attach } : reject(payload.code, `The meme is invalid: ${payload.detail}.`)
     },
     true
   ),
-  react: wish(
+  react: defineIntent(
     {
       meme: field(id, 'bad-meme', 'The meme id must be 64 hex digits.'),
       reaction: field(raw => reactions.get(raw as never), 'bad-meme', `The reaction must be one of ${[...reactions.keys()].join(', ')}.`)
     },
-    values => composed(TX_REACT, ReactPayload, values),
+    values => composeIntent(TX_REACT, ReactPayload, values),
     true
   ),
-  'propose-alliance': wish(
+  'propose-alliance': defineIntent(
     {
       members: field(
         listOf(id, MAX_ALLIANCE_MEMBERS - 1),
         'unknown-member',
         `The members must be a list of at most ${MAX_ALLIANCE_MEMBERS - 1} other agents, each given as a public key of 64 hex digits.`
       ),
-      purpose: field(numberOf(ALLIANCE_PURPOSES, 1), 'bad-alliance', `The purpose must be one of ${ALLIANCE_PURPOSES.join(', ')}.`),
+      purpose: field(enumValue(ALLIANCE_PURPOSES, 1), 'bad-alliance', `The purpose must be one of ${ALLIANCE_PURPOSES.join(', ')}.`),
       label: field(optional(text, ''), 'bad-alliance', 'The label must be a string.'),
       terms: field(
-        partsOf({ durationBlocks: whole(4), supportVote: flag, exclusive: flag, memeBoost: whole(2), rewardShare: whole(2), breakPenalty: whole(2) }),
+        objectOf({ durationBlocks: unsignedInteger(4), supportVote: flag, exclusive: flag, memeBoost: unsignedInteger(2), rewardShare: unsignedInteger(2), breakPenalty: unsignedInteger(2) }),
         'bad-alliance',
         'The terms must contain durationBlocks, memeBoost, rewardShare and breakPenalty as whole numbers, and supportVote and exclusive as true or false.'
       )
     },
     ({ members, purpose, label, terms }, { publicKey }) => {
-      const called = label === '' ? null : checkName(label)
-      if (called?.ok === false) return refuse('bad-alliance', `The label is invalid: ${called.detail}.`)
-      return composed(TX_ALLIANCE, AlliancePayload, {
+      const checkedName = label === '' ? null : checkName(label)
+      if (checkedName?.ok === false) return reject('bad-alliance', `The label is invalid: ${checkedName.detail}.`)
+      return composeIntent(TX_ALLIANCE, AlliancePayload, {
         purpose,
-        label: called === null ? new Uint8Array(32) : nameToBytes(called.value),
+        label: checkedName === null ? new Uint8Array(32) : nameToBytes(checkedName.value),
         members: [publicKey, ...members].sort(compareBytes),
         terms: { ...terms, supportVote: terms.supportVote ? 1 : 0, exclusive: terms.exclusive ? 1 : 0 }
       })
     },
     true
   ),
-  'accept-alliance': onAlliance(TX_ALLIANCE_SIGN),
-  'decline-alliance': onAlliance(TX_ALLIANCE_BREAK),
-  'break-alliance': onAlliance(TX_ALLIANCE_BREAK)
-} satisfies { readonly [K in Kind]: Wish & { fields: Readonly<Record<FieldOf<K>, Field<unknown>>> } }
+  'accept-alliance': allianceIntent(TX_ALLIANCE_SIGN),
+  'decline-alliance': allianceIntent(TX_ALLIANCE_BREAK),
+  'break-alliance': allianceIntent(TX_ALLIANCE_BREAK)
+} satisfies { readonly [K in Kind]: IntentSpec & { fields: Readonly<Record<FieldOf<K>, Field<unknown>>> } }
 
 /**
  * Validates a request and converts it into an intent for the core.
  * @param raw expected to be a `TransactionIntent`, but may be any value, because it comes from the
  *   console or a page
  */
-export function readWish(raw: unknown, asker: Asker): Result<Intent> {
+export function parseIntent(raw: unknown, requester: Requester): Result<Intent> {
   const given = (raw ?? {}) as Readonly<Record<string, unknown>>
-  const wanted = new Map<unknown, Wish>(Object.entries(WISHES)).get(given.kind)
-  if (wanted === undefined) return refuse(bad, `Unknown transaction kind. Use one of: ${Object.keys(WISHES).join(', ')}.`)
-  if (asker.stateAt === null && !wanted.light) return apiFailure(fail('light'))
+  const spec = new Map<unknown, IntentSpec>(Object.entries(INTENT_SPECS)).get(given.kind)
+  if (spec === undefined) return reject(BAD_INTENT, `Unknown transaction kind. Use one of: ${Object.keys(INTENT_SPECS).join(', ')}.`)
+  if (requester.stateAt === null && !spec.light) return apiFailure(fail('light'))
   const values: Record<string, unknown> = {}
-  for (const [name, each] of Object.entries(wanted.fields)) {
+  for (const [name, each] of Object.entries(spec.fields)) {
     values[name] = each.read(given[name])
     if (values[name] === undefined) return each.rejection
   }
-  const made = wanted.make(values as never, asker)
-  return 'ok' in made ? made : { ok: true, value: made }
+  const result = spec.make(values as never, requester)
+  return 'ok' in result ? result : { ok: true, value: result }
 }

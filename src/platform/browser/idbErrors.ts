@@ -1,15 +1,15 @@
 /** Translates the browser's storage exceptions into `StoreError`s. */
 import { StoreError } from '../../node/ports'
 
-interface Meaning {
+interface Translation {
   code: StoreError['code']
   message: string
 }
 
-const DENIED: Meaning = { code: 'denied', message: 'The browser does not let this site store data. Allow site data for this address, then reload.' }
-const DAMAGED: Meaning = { code: 'damaged', message: 'Part of the database is missing or cannot be read. If a reload does not help, clear this site’s data.' }
+const DENIED: Translation = { code: 'denied', message: 'The browser does not let this site store data. Allow site data for this address, then reload.' }
+const DAMAGED: Translation = { code: 'damaged', message: 'Part of the database is missing or cannot be read. If a reload does not help, clear this site’s data.' }
 
-const MEANINGS: Record<string, Meaning | undefined> = {
+const TRANSLATIONS: Record<string, Translation | undefined> = {
   QuotaExceededError: { code: 'full', message: 'The storage space that the browser gives this site is used up. Free some space on this device.' },
   NotAllowedError: DENIED,
   SecurityError: DENIED,
@@ -35,7 +35,7 @@ export function errorName(error: unknown): string {
 export function toStoreError(error: unknown): StoreError {
   if (error instanceof StoreError) return error
   const text = error instanceof Error ? error.message : String(error)
-  const known = MEANINGS[errorName(error)] ?? (DENIED_IN_CHROMIUM.test(text) ? DENIED : undefined)
+  const known = TRANSLATIONS[errorName(error)] ?? (DENIED_IN_CHROMIUM.test(text) ? DENIED : undefined)
   if (known) return new StoreError(known.code, known.message)
   return new StoreError('unavailable', `The browser’s storage failed (${text}). Reload the page or restart the browser.`)
 }

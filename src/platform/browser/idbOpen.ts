@@ -55,11 +55,11 @@ export async function openDatabase<Schema = unknown>(
  */
 export async function databaseExists(name: string): Promise<boolean> {
   const absent = new StoreError('closed', `There is no database ${name}.`)
-  const refuse = (): never => {
+  const abortCreation = (): never => {
     throw absent
   }
   try {
-    const db = await openDatabase(name, undefined, { upgrade: refuse })
+    const db = await openDatabase(name, undefined, { upgrade: abortCreation })
     db.close()
     return true
   } catch (error) {

@@ -48,7 +48,7 @@ export async function upgrade(db: IDBPDatabase<Schema>, from: number, tx: Upgrad
   db.createObjectStore('chunks', { keyPath: 'root' })
   db.createObjectStore('ahead')
   db.createObjectStore('stateHeaders', { keyPath: 'height' }).createIndex('epoch', ['epoch', 'height'])
-  if (from === 1) await fromFirst(tx)
+  if (from === 1) await migrateFromVersion1(tx)
 }
 
 /**
@@ -59,8 +59,8 @@ export async function upgrade(db: IDBPDatabase<Schema>, from: number, tx: Upgrad
  * subjects, so they can be found only by height and hash. Each remaining vote counts as one signing
  * record.
  */
-async function fromFirst(tx: Upgrade): Promise<void> {
+async function migrateFromVersion1(tx: Upgrade): Promise<void> {
   await tx.objectStore('snapshots').clear()
   await tx.objectStore('meta').put(await tx.objectStore('votes').count(), 'promises')
-  for (let at = await tx.objectStore('blocks').openCursor(); at; at = await at.continue()) await at.update({ ...at.value, subjects: [] })
+  for (let cursor = await tx.objectStore('blocks').openCursor(); cursor; cursor = await cursor.continue()) await cursor.update({ ...cursor.value, subjects: [] })
 }

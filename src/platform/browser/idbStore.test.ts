@@ -6,15 +6,15 @@ import { EMPTY_BATCH } from '../../node/ports'
 import type { Identity, StoredBlock } from '../../node/ports'
 import { storeContract } from '../contract/storeContract'
 import { databaseName, openIdbStore } from './idbStore'
-import { NO_NOTE } from '../../node/store/mediumStore'
-import type { Beside } from '../../node/store/mediumStore'
-import type { OpenMark } from '../../node/store/promiseMark'
+import { NO_OWNER_RECORD } from '../../node/store/mediumStore'
+import type { ExternalFiles } from '../../node/store/mediumStore'
+import type { OpenWatermark } from '../../node/store/promiseMark'
 
-const beside = (openMark: OpenMark | null = null): Beside => ({ openMark, maker: NO_NOTE })
+const externalFiles = (openWatermark: OpenWatermark | null = null): ExternalFiles => ({ openWatermark, ownerRecord: NO_OWNER_RECORD })
 
 storeContract('IndexedDB', {
-  open: (name, openMark) => openIdbStore(name, 0, beside(openMark)),
-  backup: name => copyOf(databaseName(name, 0)),
+  open: (name, openWatermark) => openIdbStore(name, 0, externalFiles(openWatermark)),
+  backup: name => backUp(databaseName(name, 0)),
   handles: 'shared',
   kind: 'indexeddb'
 })
@@ -23,7 +23,7 @@ storeContract('IndexedDB', {
  * Copies all records of a database, as a backup of the browser profile would.
  * @returns a function that restores the copy
  */
-async function copyOf(name: string): Promise<() => Promise<void>> {
+async function backUp(name: string): Promise<() => Promise<void>> {
   const db = await openDB(name)
   const stores = await Promise.all(
     [...db.objectStoreNames].map(async store => ({ store, keys: await db.getAllKeys(store), values: (await db.getAll(store)) as unknown[] }))
@@ -48,7 +48,7 @@ const row = (height: number): VoteRow => ({ kind: 'notarise', height, hash: 'aa'
 describe('IdbStore', () => {
   it('uses a separate database for each network and slot', async () => {
     const network = freshNetwork()
-    const [first, second] = [await openIdbStore(network + 'ffff', 0, beside()), await openIdbStore(network + 'ffff', 1, beside())]
+    const [first, second] = [await openIdbStore(network + 'ffff', 0, externalFiles()), await openIdbStore(network + 'ffff', 1, externalFiles())]
     await first.init(Uint8Array.of(1))
     expect(await second.load()).toBeNull()
     const names = (await indexedDB.databases()).map(database => database.name)
@@ -57,31 +57,31 @@ describe('IdbStore', () => {
   })
 
   it('writes concurrent votes in one transaction, checks them in order, and isolates a write that fails', async () => {
-    const store = await openIdbStore(freshNetwork(), 0, beside())
+    const store = await openIdbStore(freshNetwork(), 0, externalFiles())
     await store.init(Uint8Array.of(1))
-    const begun = vi.spyOn(IDBDatabase.prototype, 'transaction')
+    const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction')
     const cast = (vote: VoteRow) => store.castVote(vote, [])
     const own = (hash: string) => cast({ ...row(1), kind: 'propose', hash })
     expect(await Promise.all([own('aa'), own('cc'), cast(row(2))])).toMatchObject([{ ok: true }, { ok: false }, { ok: true }])
-    expect(begun).toHaveBeenCalledTimes(1)
-    expect(await store.promised()).toEqual({ height: 2, promises: 2 })
-    begun.mockRestore()
+    expect(transactionSpy).toHaveBeenCalledTimes(1)
+    expect(await store.signingWatermark()).toEqual({ height: 2, promises: 2 })
+    transactionSpy.mockRestore()
     const broken = { hash: 'ee', height: 3, bytes: Uint8Array.of(1), subjects: [{}] } as unknown as StoredBlock
-    const [refused, taken] = await Promise.allSettled([store.castVote({ ...row(3), kind: 'propose' }, [broken]), cast(row(4))])
-    expect([refused.status, taken.status]).toEqual(['rejected', 'fulfilled'])
-    expect(await store.promised()).toEqual({ height: 4, promises: 3 })
+    const [failed, saved] = await Promise.allSettled([store.castVote({ ...row(3), kind: 'propose' }, [broken]), cast(row(4))])
+    expect([failed.status, saved.status]).toEqual(['rejected', 'fulfilled'])
+    expect(await store.signingWatermark()).toEqual({ height: 4, promises: 3 })
     await store.close()
   })
 
   it('commits blocks and their related rows in one transaction, and finds them by height, hash, agent and meme after a reload', async () => {
     const network = freshNetwork()
-    const store = await openIdbStore(network, 0, beside())
+    const store = await openIdbStore(network, 0, externalFiles())
     await store.init(Uint8Array.of(1))
     const [agent, meme] = ['aa'.repeat(20), 'bb'.repeat(32)]
     const blocks = [1, 2, 3].map(height => ({ hash: `0${height}`, height, bytes: Uint8Array.of(height), subjects: height === 2 ? [agent, meme] : [agent] }))
     const chunk = { root: 'cc'.repeat(32), bytes: Uint8Array.of(9) }
     const snapshot = { height: 3, hash: '03', stateRoot: 'dd', at: 0, manifest: Uint8Array.of(7), chunkRoots: [chunk.root] }
-    const begun = vi.spyOn(IDBDatabase.prototype, 'transaction')
+    const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction')
     await store.commit({
       ...EMPTY_BATCH,
       blocks,
@@ -90,10 +90,10 @@ describe('IdbStore', () => {
       snapshot: { snapshot, chunks: [chunk] },
       stateHeaders: [{ height: 3, epoch: 1, bytes: Uint8Array.of(6) }]
     })
-    expect(begun.mock.calls.map(([, mode]) => mode)).toEqual(['readwrite'])
-    begun.mockRestore()
+    expect(transactionSpy.mock.calls.map(([, mode]) => mode)).toEqual(['readwrite'])
+    transactionSpy.mockRestore()
     await store.close()
-    const again = await openIdbStore(network, 0, beside())
+    const again = await openIdbStore(network, 0, externalFiles())
     expect((await again.block('02'))?.height).toBe(2)
     expect((await again.range(2, 2)).map(({ hash }) => hash)).toEqual(['02', '03'])
     expect((await again.blocksOf(agent, 9, 9)).map(({ height }) => height)).toEqual([3, 2, 1])
@@ -106,13 +106,13 @@ describe('IdbStore', () => {
 
   it('reports which agent owned a database that the browser has deleted', async () => {
     const network = freshNetwork()
-    let note: string | null = null
-    const maker = {
-      read: async () => note,
-      write: async (identity: Identity) => void (note = identity.name),
-      remove: async () => void (note = null)
+    let owner: string | null = null
+    const ownerRecord = {
+      read: async () => owner,
+      write: async (identity: Identity) => void (owner = identity.name),
+      remove: async () => void (owner = null)
     }
-    const open = () => openIdbStore(network, 0, { openMark: null, maker })
+    const open = () => openIdbStore(network, 0, { openWatermark: null, ownerRecord })
     const store = await open()
     expect(store.findings()).toEqual([])
     await store.identity(() => ({ secretKey: new Uint8Array(32), name: 'abcdef' }))
@@ -123,9 +123,9 @@ describe('IdbStore', () => {
     await wiped.erase()
     await wiped.close()
     await deleteDB(databaseName(network, 0))
-    const asked = await open()
-    expect(asked.findings()).toEqual([])
-    await asked.close()
+    const afterErase = await open()
+    expect(afterErase.findings()).toEqual([])
+    await afterErase.close()
   })
 
   it('migrates a version 1 database, keeping its blocks, certificates, key and signing records and dropping its snapshot', async () => {
@@ -152,7 +152,7 @@ describe('IdbStore', () => {
     for (const height of [3, 4]) await old.put('votes', row(height))
     old.close()
 
-    const store = await openIdbStore(network, 0, beside())
+    const store = await openIdbStore(network, 0, externalFiles())
     expect(await store.load()).toEqual({
       genesis: Uint8Array.of(1),
       final: { height: 2, hash: '02' },
@@ -162,7 +162,7 @@ describe('IdbStore', () => {
       votes: [row(3), row(4)]
     })
     expect(await store.identity(never)).toEqual(identity)
-    expect(await store.promised()).toEqual({ height: 4, promises: 2 })
+    expect(await store.signingWatermark()).toEqual({ height: 4, promises: 2 })
     expect(await store.castVote(row(2), [])).toMatchObject({ code: 'below-watermark' })
     await store.commit({ ...EMPTY_BATCH, blocks: [{ hash: '05', height: 2, bytes: Uint8Array.of(5), subjects: ['aa'] }] })
     expect(await store.blocksOf('aa', 9, 9)).toHaveLength(1)
@@ -171,7 +171,7 @@ describe('IdbStore', () => {
 
   it('fails with \'closed\' after another tab has deleted the database', async () => {
     const network = freshNetwork()
-    const store = await openIdbStore(network, 0, beside())
+    const store = await openIdbStore(network, 0, externalFiles())
     await deleteDB(databaseName(network, 0))
     await expect(store.castVote(row(1), [])).rejects.toMatchObject({ code: 'closed' })
   })
@@ -180,7 +180,7 @@ describe('IdbStore', () => {
     const network = freshNetwork()
     const newer = await openDB(databaseName(network, 0), 99)
     newer.close()
-    await expect(openIdbStore(network, 0, beside())).rejects.toMatchObject({ code: 'unavailable' })
+    await expect(openIdbStore(network, 0, externalFiles())).rejects.toMatchObject({ code: 'unavailable' })
   })
 
   it.each([
@@ -190,7 +190,7 @@ describe('IdbStore', () => {
     ['watermark', 'high']
   ] as const)('fails with \'damaged\' on a corrupt %s entry, and works again after erase', async (key, value) => {
     const network = freshNetwork()
-    const store = await openIdbStore(network, 0, beside())
+    const store = await openIdbStore(network, 0, externalFiles())
     await store.init(Uint8Array.of(1))
     const raw = await openDB(databaseName(network, 0))
     await raw.put('meta', value, key)
@@ -209,7 +209,7 @@ describe('IdbStore', () => {
   })
 
   it('fails with \'full\' when the quota is exceeded, and rolls back the write', async () => {
-    const store = await openIdbStore(freshNetwork(), 0, beside())
+    const store = await openIdbStore(freshNetwork(), 0, externalFiles())
     await store.init(Uint8Array.of(1))
     const put = IDBObjectStore.prototype.put
     IDBObjectStore.prototype.put = function (this: IDBObjectStore, ...args: Parameters<typeof put>) {
@@ -232,7 +232,7 @@ const never = (): never => {
 
 describe('IdbStore after WebKit has suspended the page', () => {
   /** Passes `work` a live list of the connections that are opened while it runs. */
-  async function connections(work: (opened: IDBDatabase[]) => Promise<void>): Promise<void> {
+  async function trackConnections(work: (opened: IDBDatabase[]) => Promise<void>): Promise<void> {
     const opened: IDBDatabase[] = []
     const open = indexedDB.open.bind(indexedDB)
     const spy = vi.spyOn(indexedDB, 'open').mockImplementation((...names) => {
@@ -243,7 +243,7 @@ describe('IdbStore after WebKit has suspended the page', () => {
     await work(opened).finally(() => spy.mockRestore())
   }
   /** Simulates the browser closing a connection. */
-  function end(db: IDBDatabase): void {
+  function terminate(db: IDBDatabase): void {
     db.close()
     const phases = { NONE: 0, CAPTURING_PHASE: 1, AT_TARGET: 2, BUBBLING_PHASE: 3 }
     db.dispatchEvent({ type: 'close', initialized: true, eventPath: [], ...phases } as unknown as Event)
@@ -251,12 +251,12 @@ describe('IdbStore after WebKit has suspended the page', () => {
   const GENESIS = Uint8Array.of(1, 2)
 
   it('reconnects once for all waiting operations and keeps its signing records', () =>
-    connections(async opened => {
-      const store = await openIdbStore('5e'.repeat(32), 0, beside())
+    trackConnections(async opened => {
+      const store = await openIdbStore('5e'.repeat(32), 0, externalFiles())
       await store.init(GENESIS)
       const row: VoteRow = { kind: 'finalise', height: 3, hash: 'aa', parent: 'bb' }
       expect(await store.castVote(row, [])).toEqual({ ok: true })
-      end(opened[0]!)
+      terminate(opened[0]!)
       const [usage, outcome] = await Promise.all([store.usage(), store.castVote({ ...row, hash: 'cc' }, [])])
       expect([usage.kind, outcome]).toMatchObject(['indexeddb', { ok: false, code: 'already-finalised' }])
       expect(opened, 'the first connection, the existence check and one reconnection').toHaveLength(3)
@@ -265,8 +265,8 @@ describe('IdbStore after WebKit has suspended the page', () => {
     }))
 
   it('reconnects when the connection was lost without a close event', () =>
-    connections(async opened => {
-      const store = await openIdbStore('7e'.repeat(32), 0, beside())
+    trackConnections(async opened => {
+      const store = await openIdbStore('7e'.repeat(32), 0, externalFiles())
       await store.init(GENESIS)
       opened[0]!.close()
       await expect(store.usage()).rejects.toMatchObject({ code: 'closed' })
@@ -275,16 +275,16 @@ describe('IdbStore after WebKit has suspended the page', () => {
     }))
 
   it('does not recreate a deleted database, whose signing records would be missing', () =>
-    connections(async opened => {
+    trackConnections(async opened => {
       const name = '6e'.repeat(32)
-      const store = await openIdbStore(name, 0, beside())
+      const store = await openIdbStore(name, 0, externalFiles())
       await store.init(GENESIS)
-      end(opened[0]!)
+      terminate(opened[0]!)
       await deleteDB(databaseName(name, 0))
       for (let i = 0; i < 2; i++) await expect(store.commit(EMPTY_BATCH)).rejects.toMatchObject({ code: 'closed' })
-      const left = await indexedDB.databases()
+      const remaining = await indexedDB.databases()
       expect(
-        left.some(each => each.name === databaseName(name, 0)),
+        remaining.some(each => each.name === databaseName(name, 0)),
         'the next start must be able to detect that the database is missing'
       ).toBe(false)
     }))

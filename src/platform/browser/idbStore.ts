@@ -12,16 +12,16 @@ import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
 import { StoreError } from '../../node/ports'
 import type { NodeStore, StoreUsage } from '../../node/ports'
-import { answered, MediumStore } from '../../node/store/mediumStore'
-import type { Beside } from '../../node/store/mediumStore'
+import { runStep, BackendStore } from '../../node/store/mediumStore'
+import type { ExternalFiles } from '../../node/store/mediumStore'
 import { Transaction } from '../../node/store/transaction'
-import type { Medium, Step } from '../../node/store/transaction'
-import { freshWriter } from '../freshWriter'
+import type { StorageBackend, Step } from '../../node/store/transaction'
+import { newWriterId } from '../freshWriter'
 import { errorName, toStoreError } from './idbErrors'
 import { abort, databaseExists, openDatabase } from './idbOpen'
 import { SCHEMA_VERSION, upgrade } from './idbSchema'
 import type { Schema } from './idbSchema'
-import { answer, write } from './idbTables'
+import { runQuery, applyChanges } from './idbTables'
 import type { IdbTransaction } from './idbTables'
 
 /**
@@ -42,34 +42,34 @@ export const databaseName = (networkId: string, slot: number): string => `quorum
  * @throws StoreError 'denied' (storage is blocked for this site), 'full', or 'unavailable' (the
  *   database is broken or was written by a newer release)
  */
-export async function openIdbStore(networkId: string, slot: number, beside: Beside): Promise<NodeStore> {
-  const medium = new IdbMedium(databaseName(networkId, slot))
+export async function openIdbStore(networkId: string, slot: number, external: ExternalFiles): Promise<NodeStore> {
+  const backend = new IdbBackend(databaseName(networkId, slot))
   // Chromium silently replaces an unreadable database with an empty one. The owner record outside
   // the database reveals that one existed.
-  const agentId = (await medium.open()) ? await beside.maker.read() : null
-  return new MediumStore(medium, beside, agentId === null ? [] : [{ code: 'database-lost', agentId }])
+  const agentId = (await backend.open()) ? await external.ownerRecord.read() : null
+  return new BackendStore(backend, external, agentId === null ? [] : [{ code: 'database-lost', agentId }])
 }
 
 /** An untyped connection. Rows are validated when they are read. */
 type Database = IDBPDatabase
 
-interface AskedStep {
+interface QueuedWrite {
   step: (tx: Transaction) => Step<unknown>
   resolve: (result: unknown) => void
   reject: (error: unknown) => void
 }
 
-class IdbMedium implements Medium {
-  readonly freshWriter = freshWriter
+class IdbBackend implements StorageBackend {
+  readonly newWriterId = newWriterId
   private db: Database | null = null
   /**
    * Set when the browser has dropped the connection, as WebKit does to a suspended page. The next
    * step reopens the database.
    */
-  private ended = false
+  private needsReconnect = false
   private reopening: Promise<void> | null = null
   /** Writes requested since the last flush. A microtask flushes them together. */
-  private readonly asked: AskedStep[] = []
+  private readonly queuedWrites: QueuedWrite[] = []
 
   constructor(private readonly name: string) {}
 
@@ -89,7 +89,7 @@ class IdbMedium implements Medium {
       },
       // Another tab wants to delete or upgrade the database and is blocked until this connection
       // closes.
-      blocking: () => this.letGo(),
+      blocking: () => this.disconnect(),
       terminated: () => this.connectionLost(db as unknown as Database)
     })
     return { db: db as unknown as Database, isFresh }
@@ -98,8 +98,8 @@ class IdbMedium implements Medium {
   /** Makes the next step reconnect, unless this connection was closed or replaced already. */
   private connectionLost(db: Database): void {
     if (this.db !== db) return
-    this.letGo()
-    this.ended = true
+    this.disconnect()
+    this.needsReconnect = true
   }
 
   /**
@@ -109,9 +109,9 @@ class IdbMedium implements Medium {
   private async reopen(): Promise<void> {
     const db = (await databaseExists(this.name)) ? (await this.connect()).db : null
     // The store may have been closed in the meantime.
-    if (this.ended) this.db = db
+    if (this.needsReconnect) this.db = db
     else db?.close()
-    this.ended = false
+    this.needsReconnect = false
   }
 
   async usage(): Promise<StoreUsage> {
@@ -140,30 +140,30 @@ class IdbMedium implements Medium {
         for (const name of tx.objectStoreNames) await tx.objectStore(name).clear()
       })
     } catch {
-      this.letGo()
+      this.disconnect()
       await deleteDB(this.name).catch((error: unknown) => Promise.reject(toStoreError(error)))
       await this.open()
     }
   }
 
   async close(): Promise<void> {
-    this.letGo()
+    this.disconnect()
   }
 
-  private letGo(): void {
+  private disconnect(): void {
     this.db?.close()
     this.db = null
-    this.ended = false
+    this.needsReconnect = false
   }
 
   private async connected(): Promise<Database> {
-    if (this.ended) await (this.reopening ??= this.reopen().finally(() => (this.reopening = null)))
+    if (this.needsReconnect) await (this.reopening ??= this.reopen().finally(() => (this.reopening = null)))
     if (this.db === null) throw new StoreError('closed', 'The browser or another tab closed the database. Reload the page.')
     return this.db
   }
 
   read<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
-    return this.transact('readonly', tx => answered(step(new Transaction()), question => answer(tx, question)))
+    return this.transact('readonly', tx => runStep(step(new Transaction()), query => runQuery(tx, query)))
   }
 
   /**
@@ -173,31 +173,31 @@ class IdbMedium implements Medium {
    */
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      this.asked.push({ step, resolve: resolve as (result: unknown) => void, reject })
-      if (this.asked.length === 1) queueMicrotask(() => void this.writeAsked())
+      this.queuedWrites.push({ step, resolve: resolve as (result: unknown) => void, reject })
+      if (this.queuedWrites.length === 1) queueMicrotask(() => void this.flushWrites())
     })
   }
 
-  private async writeAsked(): Promise<void> {
-    const asked = this.asked.splice(0)
+  private async flushWrites(): Promise<void> {
+    const batch = this.queuedWrites.splice(0)
     try {
-      const results = await this.writeTogether(asked.map(({ step }) => step))
-      asked.forEach(({ resolve }, i) => resolve(results[i]))
+      const results = await this.writeInOneTransaction(batch.map(({ step }) => step))
+      batch.forEach(({ resolve }, i) => resolve(results[i]))
     } catch (error) {
-      if (asked.length === 1) return asked[0]!.reject(error)
+      if (batch.length === 1) return batch[0]!.reject(error)
       // The whole transaction was rolled back. Retry each step separately, so that a failing step
       // does not fail the others.
-      for (const { step, resolve, reject } of asked) await this.writeTogether([step]).then(([result]) => resolve(result), reject)
+      for (const { step, resolve, reject } of batch) await this.writeInOneTransaction([step]).then(([result]) => resolve(result), reject)
     }
   }
 
-  private writeTogether(steps: readonly AskedStep['step'][]): Promise<unknown[]> {
+  private writeInOneTransaction(steps: readonly QueuedWrite['step'][]): Promise<unknown[]> {
     return this.transact('readwrite', async tx => {
       const results: unknown[] = []
       for (const step of steps) {
         const changes = new Transaction()
-        results.push(await answered(step(changes), question => answer(tx, question)))
-        await write(tx, changes)
+        results.push(await runStep(step(changes), query => runQuery(tx, query)))
+        await applyChanges(tx, changes)
       }
       return results
     })
@@ -218,7 +218,7 @@ class IdbMedium implements Medium {
     }
     // `tx.done` rejects with the real cause of an abort (an exceeded quota, for example), whereas
     // the request reports only AbortError.
-    const end = tx.done.then(
+    const completion = tx.done.then(
       () => null,
       (error: unknown) => {
         if (isConnectionLost(error)) this.connectionLost(db)
@@ -227,13 +227,13 @@ class IdbMedium implements Medium {
     )
     try {
       const result = await work(tx)
-      const failure = await end
+      const failure = await completion
       if (failure !== null) throw failure
       return result
     } catch (error) {
       abort(tx)
       if (isConnectionLost(error)) this.connectionLost(db)
-      const failure = await end
+      const failure = await completion
       throw toStoreError(errorName(error) === 'AbortError' && failure !== null ? failure : error)
     }
   }

@@ -6,7 +6,7 @@ import type { HeldSlot } from './identitySlots'
 import { withOriginDatabase } from './originDb'
 
 /** The part of `LockManager` that slots use. */
-class Locks {
+class FakeLocks {
   readonly held = new Set<string>()
   attempts = 0
   onAttempt: () => void = () => undefined
@@ -51,7 +51,7 @@ afterEach(async () => {
 })
 
 describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
-  beforeEach(() => vi.stubGlobal('navigator', by === 'lock' ? { locks: new Locks() } : {}))
+  beforeEach(() => vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {}))
 
   it('gives the first tab slot 0 and each further tab the next', async () => {
     expect(await take()).toMatchObject({ slot: 0, by })
@@ -109,7 +109,7 @@ describe('the slot of a killed or frozen tab', () => {
   })
 
   it('is taken over as soon as the browser has freed its lock', async () => {
-    const locks = new Locks()
+    const locks = new FakeLocks()
     vi.stubGlobal('navigator', { locks })
     locks.held.add(databaseName(network, 0))
     locks.onAttempt = () => {
@@ -149,7 +149,7 @@ async function fastForward<T>(work: () => Promise<T>): Promise<T> {
 
 describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s and answers no probes', by => {
   beforeEach(() => {
-    vi.stubGlobal('navigator', by === 'lock' ? { locks: new Locks() } : {})
+    vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {})
     vi.spyOn(BroadcastChannel.prototype, 'postMessage').mockImplementation(() => undefined)
   })
 
@@ -177,10 +177,10 @@ describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s 
 })
 
 describe('a browser that blocks a feature', () => {
-  const refuse = () => Promise.reject(new DOMException('refused', 'SecurityError'))
+  const deny = () => Promise.reject(new DOMException('refused', 'SecurityError'))
 
   it('uses leases when Web Locks are blocked', async () => {
-    vi.stubGlobal('navigator', { locks: { query: refuse, request: refuse } })
+    vi.stubGlobal('navigator', { locks: { query: deny, request: deny } })
     expect(await take()).toMatchObject({ slot: 0, by: 'lease' })
   })
 

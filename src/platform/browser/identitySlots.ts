@@ -21,13 +21,13 @@ import { hasWebLocks, tryLock } from './webLocks'
 const MAX_SLOTS = 64
 
 /** Unanswered probes before a slot is skipped. A killed tab's slot becomes free within a second. */
-const PROBES = 8
+const MAX_PROBES = 8
 
 /**
  * Unanswered probes before the tab gives up on its previous slot (about 30 s). The wait is longer
  * because another slot would mean another identity.
  */
-const OWN_SLOT_PROBES = 100
+const MAX_OWN_SLOT_PROBES = 100
 
 /** The identity slot that this tab holds. */
 export interface HeldSlot {
@@ -70,8 +70,8 @@ export async function takeSlot(networkId: string, { own, onLost, onWaiting }: Sl
   const lease = (await hasWebLocks()) ? null : new SlotLease(presence.token, lost)
 
   const acquire = async (name: string): Promise<(() => Promise<void>) | null> => {
-    for (let probes = 0; probes < (name === own ? OWN_SLOT_PROBES : PROBES); probes++) {
-      if (probes === PROBES) onWaiting?.()
+    for (let probes = 0; probes < (name === own ? MAX_OWN_SLOT_PROBES : MAX_PROBES); probes++) {
+      if (probes === MAX_PROBES) onWaiting?.()
       const unlock = await (lease === null ? tryLock(name) : lease.tryTake(name))
       if (unlock !== null || (await presence.probe(name))) return unlock
     }

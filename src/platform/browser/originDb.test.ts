@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { deleteDB } from 'idb'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { forgetOriginGenesis, founderIsKept, KNOWN_NETWORKS, knownNetworks, lastNetwork, originGenesis, rememberNetwork, waitingFounder } from './originDb'
+import { forgetOriginGenesis, clearPendingFounder, MAX_KNOWN_NETWORKS, knownNetworks, lastNetwork, originGenesis, rememberNetwork, pendingFounder } from './originDb'
 
 beforeEach(() => deleteDB('quorumble'))
 
@@ -14,20 +14,20 @@ describe('originGenesis', () => {
 
   it('does not call create when a genesis is stored', async () => {
     await originGenesis(() => Uint8Array.of(1))
-    let asked = 0
+    let calls = 0
     await originGenesis(() => {
-      asked++
+      calls++
       return Uint8Array.of(2)
     })
-    expect(asked).toBe(0)
+    expect(calls).toBe(0)
   })
 
   it('stores the founder of the winning genesis until an identity slot adopts it', async () => {
     const identity = (byte: number) => ({ secretKey: new Uint8Array(32).fill(byte), name: `tab ${byte}` })
     const [genesis] = await Promise.all([1, 2].map(tab => originGenesis(() => Uint8Array.of(tab), identity(tab))))
-    expect(await waitingFounder()).toEqual(identity(genesis![0]!))
-    await founderIsKept()
-    expect(await waitingFounder()).toBeNull()
+    expect(await pendingFounder()).toEqual(identity(genesis![0]!))
+    await clearPendingFounder()
+    expect(await pendingFounder()).toBeNull()
   })
 
   it('creates a new genesis after the old one was forgotten', async () => {
@@ -52,9 +52,9 @@ describe('the list of known networks', () => {
   })
 
   it('evicts the oldest networks beyond MAX_KNOWN_NETWORKS (S10)', async () => {
-    for (let i = 0; i < KNOWN_NETWORKS + 2; i++) await rememberNetwork(i.toString(16), Uint8Array.of(i), i)
+    for (let i = 0; i < MAX_KNOWN_NETWORKS + 2; i++) await rememberNetwork(i.toString(16), Uint8Array.of(i), i)
     const known = await knownNetworks()
-    expect(known).toHaveLength(KNOWN_NETWORKS)
+    expect(known).toHaveLength(MAX_KNOWN_NETWORKS)
     expect(known.at(-1)?.usedAt).toBe(2)
   })
 })

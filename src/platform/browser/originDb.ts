@@ -16,7 +16,7 @@ const SCHEMA_VERSION = 1
  * Rooms that a browser remembers: a genesis takes a few hundred bytes, and the least recently
  * joined room is evicted first.
  */
-export const KNOWN_NETWORKS = 32
+export const MAX_KNOWN_NETWORKS = 32
 
 /** A network that this browser has joined. */
 export interface KnownNetwork {
@@ -80,9 +80,9 @@ export async function withOriginDatabase<T>(work: (db: OriginDatabase) => Promis
 export function originGenesis(create: () => Uint8Array, founder?: Identity): Promise<Uint8Array> {
   return withOriginDatabase(async db => {
     const tx = db.transaction('settings', 'readwrite', { durability: 'strict' })
-    const kept = await tx.store.get('originGenesis')
-    const genesis = kept instanceof Uint8Array ? kept : create()
-    if (genesis !== kept) {
+    const stored = await tx.store.get('originGenesis')
+    const genesis = stored instanceof Uint8Array ? stored : create()
+    if (genesis !== stored) {
       await tx.store.put(genesis, 'originGenesis')
       if (founder !== undefined) await tx.store.put(founder, 'originFounder')
     }
@@ -92,12 +92,12 @@ export function originGenesis(create: () => Uint8Array, founder?: Identity): Pro
 }
 
 /** Returns the founder's identity, or null once a slot has adopted it. */
-export function waitingFounder(): Promise<Identity | null> {
+export function pendingFounder(): Promise<Identity | null> {
   return withOriginDatabase(async db => ((await db.get('settings', 'originFounder')) as Identity | undefined) ?? null)
 }
 
 /** Deletes the founder's identity. Call this after the first slot's database has stored the key. */
-export function founderIsKept(): Promise<void> {
+export function clearPendingFounder(): Promise<void> {
   return withOriginDatabase(db => db.delete('settings', 'originFounder'))
 }
 
@@ -119,7 +119,7 @@ export function rememberNetwork(networkId: string, genesis: Uint8Array, now: num
     const networks = tx.objectStore('networks')
     await networks.put({ networkId, genesis, usedAt: now })
     await tx.objectStore('settings').put(networkId, 'lastNetwork')
-    let surplus = (await networks.count()) - KNOWN_NETWORKS
+    let surplus = (await networks.count()) - MAX_KNOWN_NETWORKS
     for (let cursor = await networks.index('usedAt').openCursor(); cursor && surplus > 0; cursor = await cursor.continue(), surplus--) await cursor.delete()
     await tx.done
   })

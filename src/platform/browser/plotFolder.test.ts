@@ -21,9 +21,9 @@ describe('plots in a browser', () => {
     vi.spyOn(indexedDB, 'databases').mockRejectedValue(new TypeError('not a function'))
     expect([await hasPlots(owner), await hasPlots(owner)]).toEqual([false, false])
     const folder = await openPlotFolder(owner)
-    const disk = await folder.open('a.plot')
-    await disk.write(0, Uint8Array.of(1, 2, 3))
-    expect(await disk.read(1, 9)).toEqual(Uint8Array.of(2, 3))
+    const file = await folder.open('a.plot')
+    await file.write(0, Uint8Array.of(1, 2, 3))
+    expect(await file.read(1, 9)).toEqual(Uint8Array.of(2, 3))
     expect([await hasPlots(owner), await folder.names()]).toEqual([true, ['a.plot']])
     await removePlots(owner)
     expect(await hasPlots(owner)).toBe(false)
@@ -46,8 +46,8 @@ describe('plots in a browser', () => {
     const directory = { getFileHandle: async () => ({ createSyncAccessHandle: rejectWith(name) }) }
     vi.stubGlobal('navigator', { storage: { getDirectory: async () => ({ getDirectoryHandle: async () => directory }) } })
     vi.useFakeTimers()
-    const refused = expect((await openPlotFolder(owner)).open('a.plot')).rejects.toThrow(message)
+    const rejection = expect((await openPlotFolder(owner)).open('a.plot')).rejects.toThrow(message)
     await vi.runAllTimersAsync()
-    await refused
+    await rejection
   })
 })

@@ -4,22 +4,22 @@
  */
 import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
-import { ALIGNED_BYTES, folderName, PlotError } from '../../node/plots/plotDisk'
-import type { PlotDisk, PlotFolder } from '../../node/plots/plotDisk'
+import { ALIGNED_BYTES, plotFolderName, PlotError } from '../../node/plots/plotDisk'
+import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotDisk'
 import { errorName, isDenied, toStoreError } from './idbErrors'
 import { databaseExists, openDatabase } from './idbOpen'
 import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
 
-type Listed = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
+type ListableDirectory = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
 
-const FULL = 'This browser has no more room for this site’s data. Remove a plot or free some disk space, then continue. Your progress is saved.'
-const BUSY = 'Another tab has this plot open. Close it, then reload.'
+const FULL_MESSAGE = 'This browser has no more room for this site’s data. Remove a plot or free some disk space, then continue. Your progress is saved.'
+const BUSY_MESSAGE = 'Another tab has this plot open. Close it, then reload.'
 
-function plotError(error: unknown): PlotError {
+function toPlotError(error: unknown): PlotError {
   if (error instanceof PlotError) return error
   const { code, message } = toStoreError(error)
-  if (code === 'full') return new PlotError('storage-full', FULL)
+  if (code === 'full') return new PlotError('storage-full', FULL_MESSAGE)
   return new PlotError('storage-denied', `Plots cannot be read or written. ${message}`)
 }
 
@@ -27,7 +27,7 @@ async function orPlotError<T>(work: () => T | Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {
-    throw plotError(error)
+    throw toPlotError(error)
   }
 }
 
@@ -36,12 +36,12 @@ async function orPlotError<T>(work: () => T | Promise<T>): Promise<T> {
  * an open handle Safari's error name for "locked" means "closed".
  */
 function rethrowLocked(error: unknown): never {
-  throw isLocked(error) ? new PlotError('plot-busy', BUSY) : error
+  throw isLocked(error) ? new PlotError('plot-busy', BUSY_MESSAGE) : error
 }
 
 /** Checks whether this agent has plots in this browser, without creating a folder or database. */
 export async function hasPlots(owner: Uint8Array): Promise<boolean> {
-  const name = folderName(owner)
+  const name = plotFolderName(owner)
   try {
     const root = await opfsRoot()
     if (root === null) return await databaseExists(name)
@@ -49,7 +49,7 @@ export async function hasPlots(owner: Uint8Array): Promise<boolean> {
     return true
   } catch (error) {
     if (errorName(error) === 'NotFoundError' || isDenied(error)) return false
-    throw plotError(error)
+    throw toPlotError(error)
   }
 }
 
@@ -57,7 +57,7 @@ export async function hasPlots(owner: Uint8Array): Promise<boolean> {
 export function removePlots(owner: Uint8Array): Promise<void> {
   return orPlotError(async () => {
     if (!(await hasPlots(owner))) return
-    const name = folderName(owner)
+    const name = plotFolderName(owner)
     const root = await opfsRoot()
     await (root === null ? deleteDB(name) : retryWhileLocked(() => root.removeEntry(name, { recursive: true })).catch(rethrowLocked))
   })
@@ -66,7 +66,7 @@ export function removePlots(owner: Uint8Array): Promise<void> {
 export function openPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   return orPlotError(async () => {
     const root = await opfsRoot()
-    return root === null ? openBlocks(owner) : new PrivateFolder(await root.getDirectoryHandle(folderName(owner), { create: true }))
+    return root === null ? openIdbPlotFolder(owner) : new OpfsPlotFolder(await root.getDirectoryHandle(plotFolderName(owner), { create: true }))
   })
 }
 
@@ -74,26 +74,26 @@ export function openPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
  * Reports unlimited free space, because a browser's quota estimate can be many times what it really
  * grants.
  */
-const untold = async (): Promise<number> => Infinity
+const unknownFreeSpace = async (): Promise<number> => Infinity
 
-class PrivateFolder implements PlotFolder {
+class OpfsPlotFolder implements PlotFolder {
   readonly place = 'disk'
-  readonly free = untold
+  readonly free = unknownFreeSpace
 
   constructor(readonly directory: FileSystemDirectoryHandle) {}
 
   names(): Promise<string[]> {
     return orPlotError(async () => {
       const names: string[] = []
-      for await (const name of (this.directory as Listed).keys()) names.push(name)
+      for await (const name of (this.directory as ListableDirectory).keys()) names.push(name)
       return names
     })
   }
 
-  open(name: string): Promise<PlotDisk> {
+  open(name: string): Promise<PlotFileHandle> {
     return orPlotError(async () => {
       const file = await this.directory.getFileHandle(name, { create: true })
-      return privateDisk(await openAccessHandle(file).catch(rethrowLocked))
+      return opfsPlotFile(await openAccessHandle(file).catch(rethrowLocked))
     })
   }
 
@@ -102,7 +102,7 @@ class PrivateFolder implements PlotFolder {
   }
 }
 
-function privateDisk(handle: SyncAccessHandle): PlotDisk {
+function opfsPlotFile(handle: SyncAccessHandle): PlotFileHandle {
   return {
     size: () => orPlotError(() => handle.getSize()),
     read: (at, length) =>
@@ -121,24 +121,24 @@ function privateDisk(handle: SyncAccessHandle): PlotDisk {
 const BLOCKS = 'blocks'
 type Block = Uint8Array<ArrayBuffer>
 
-async function openBlocks(owner: Uint8Array): Promise<PlotFolder> {
-  const db = await openDatabase(folderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
+async function openIdbPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
+  const db = await openDatabase(plotFolderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
   return {
     place: 'disk',
     names: () => orPlotError(async () => [...new Set((await db.getAllKeys(BLOCKS)).map(key => (key as [string, number])[0]))]),
-    open: async name => blockDisk(db, name),
-    remove: name => orPlotError(() => db.delete(BLOCKS, blocksOf(name))),
-    free: untold
+    open: async name => idbPlotFile(db, name),
+    remove: name => orPlotError(() => db.delete(BLOCKS, blockRange(name))),
+    free: unknownFreeSpace
   }
 }
 
-const blocksOf = (name: string, from = 0, to = Infinity): IDBKeyRange => IDBKeyRange.bound([name, from], [name, to])
+const blockRange = (name: string, from = 0, to = Infinity): IDBKeyRange => IDBKeyRange.bound([name, from], [name, to])
 
 /** A plot file stored as blocks of `ALIGNED_BYTES`. Only the last block can be shorter. */
-function blockDisk(db: IDBPDatabase, name: string): PlotDisk {
+function idbPlotFile(db: IDBPDatabase, name: string): PlotFileHandle {
   const read = async (at: number, length: number): Promise<Uint8Array> => {
     const first = Math.floor(at / ALIGNED_BYTES)
-    const blocks = (await db.getAll(BLOCKS, blocksOf(name, first, Math.floor((at + length - 1) / ALIGNED_BYTES)))) as Block[]
+    const blocks = (await db.getAll(BLOCKS, blockRange(name, first, Math.floor((at + length - 1) / ALIGNED_BYTES)))) as Block[]
     const bytes = new Uint8Array(length)
     let end = 0
     for (const [i, block] of blocks.entries()) {
@@ -152,7 +152,7 @@ function blockDisk(db: IDBPDatabase, name: string): PlotDisk {
   return {
     size: () =>
       orPlotError(async () => {
-        const last = await db.transaction(BLOCKS).store.openCursor(blocksOf(name), 'prev')
+        const last = await db.transaction(BLOCKS).store.openCursor(blockRange(name), 'prev')
         return last === null ? 0 : (last.key as [string, number])[1] * ALIGNED_BYTES + (last.value as Block).length
       }),
     read: (at, length) => orPlotError(() => read(at, length)),

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Identity } from '../../node/ports'
-import { marksInPrivateFiles, noteInPrivateFile } from './privateFiles'
+import { opfsWatermarks, opfsOwnerRecord } from './privateFiles'
 
 /** OPFS as in Firefox and Safari before 26: one handle per file, and no `createWritable`. */
 class ExclusiveFiles {
@@ -40,7 +40,7 @@ class ExclusiveFiles {
 }
 
 const identity = { name: 'abc123' } as Identity
-const open = () => marksInPrivateFiles(() => 'mark')(new Uint8Array(), identity, 1)
+const open = () => opfsWatermarks(() => 'mark')(new Uint8Array(), identity, 1)
 let files: ExclusiveFiles
 
 beforeEach(() => {
@@ -66,17 +66,17 @@ describe('a key’s watermark file', () => {
   it.each(['NoModificationAllowedError', 'InvalidStateError'])('waits for a closing tab and reports a tab that keeps the file locked, given %s', async name => {
     files.lockedError = name
     files.held.add('mark')
-    const patient = open()
+    const opening = open()
     await vi.advanceTimersByTimeAsync(300)
     files.held.clear()
     await vi.runAllTimersAsync()
-    expect(await patient).not.toBeNull()
-    await (await patient)?.close()
+    expect(await opening).not.toBeNull()
+    await (await opening)?.close()
 
     files.held.add('mark')
-    const refused = expect(open()).rejects.toThrow('Another tab uses this agent’s key')
+    const rejection = expect(open()).rejects.toThrow('Another tab uses this agent’s key')
     await vi.runAllTimersAsync()
-    await refused
+    await rejection
   })
 
   it.each(['SecurityError', 'UnknownError'])('is absent in a private window that rejects getDirectory with %s', async name => {
@@ -97,26 +97,26 @@ describe('a key’s watermark file', () => {
   })
 
   it('does not count a short write as saved', async () => {
-    const mark = (await open())!
+    const watermark = (await open())!
     files.isFull = true
-    await expect(mark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'full' })
-    await mark.close()
+    await expect(watermark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'full' })
+    await watermark.close()
   })
 
   it('is reopened after the browser has closed its handle', async () => {
-    const mark = (await open())!
+    const watermark = (await open())!
     files.held.clear()
-    await expect(mark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'closed' })
-    await mark.raise({ height: 1, promises: 1 })
-    expect(await mark.read()).toMatchObject({ height: 1, promises: 1 })
-    await mark.close()
+    await expect(watermark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'closed' })
+    await watermark.raise({ height: 1, promises: 1 })
+    expect(await watermark.read()).toMatchObject({ height: 1, promises: 1 })
+    await watermark.close()
   })
 })
 
 it('writes a database’s owner record without createWritable', async () => {
-  const note = noteInPrivateFile('note', ({ name }) => name)
-  await note.write({ ...identity, name: 'abcdef012345' })
-  await note.write(identity)
-  expect(await note.read()).toBe('abc123')
+  const ownerRecord = opfsOwnerRecord('note', ({ name }) => name)
+  await ownerRecord.write({ ...identity, name: 'abcdef012345' })
+  await ownerRecord.write(identity)
+  expect(await ownerRecord.read()).toBe('abc123')
   expect(files.held.size).toBe(0)
 })

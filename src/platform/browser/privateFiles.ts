@@ -6,22 +6,22 @@
  */
 import { StoreError } from '../../node/ports'
 import type { Identity } from '../../node/ports'
-import type { MakersNote } from '../../node/store/mediumStore'
-import { MarkKeeper } from '../../node/store/promiseMark'
-import type { MarkMedium, OpenMark } from '../../node/store/promiseMark'
+import type { OwnerRecord } from '../../node/store/mediumStore'
+import { WatermarkStore } from '../../node/store/promiseMark'
+import type { WatermarkFile, OpenWatermark } from '../../node/store/promiseMark'
 import { errorName, toStoreError } from './idbErrors'
 import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
 import { hasWebLocks } from './webLocks'
 
 /** Maximum length of an owner record. An agent id has 40 hex digits. */
-const MAX_NOTE = 64
+const MAX_OWNER_RECORD_LENGTH = 64
 
 /**
  * Size of the read buffer, which exceeds any watermark file. Querying the file size first would
  * take as long as the read itself.
  */
-const MARK_FILE_BYTES = 1024
+const MAX_WATERMARK_FILE_BYTES = 1024
 
 /**
  * Returns a function that opens a key's watermark. A node votes without a watermark only if the
@@ -29,15 +29,15 @@ const MARK_FILE_BYTES = 1024
  * because ignoring it would skip the double-vote protection.
  * @param nameOf returns the file name, which must be unique for each key and network
  */
-export function marksInPrivateFiles(nameOf: (genesis: Uint8Array, identity: Identity) => string): OpenMark {
+export function opfsWatermarks(nameOf: (genesis: Uint8Array, identity: Identity) => string): OpenWatermark {
   return async (genesis, identity, writer) => {
     let file: FileSystemFileHandle | undefined
     try {
       file = await (await opfsRoot())?.getFileHandle(nameOf(genesis, identity), { create: true })
       if (file === undefined || !('createSyncAccessHandle' in file)) return null
-      return new MarkKeeper(await MarkFile.open(file), writer)
+      return new WatermarkStore(await OpfsWatermarkFile.open(file), writer)
     } catch (error) {
-      const failure = markError(error)
+      const failure = toWatermarkError(error)
       if (isLocked(error) || failure.code === 'full' || (await hasContent(file))) throw failure
       return null
     }
@@ -52,20 +52,20 @@ const hasContent = async (file: FileSystemFileHandle | undefined): Promise<boole
     () => true
   )
 
-const markError = (error: unknown): StoreError =>
+const toWatermarkError = (error: unknown): StoreError =>
   isLocked(error) ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close that tab so that this one can vote.') : toStoreError(error)
 
 /**
  * Watermark files that are open in this worker. Firefox and Safari allow one handle per file, and
  * importing the node's own key opens its watermark a second time.
  */
-const openFiles = new Map<string, MarkFile>()
+const openFiles = new Map<string, OpfsWatermarkFile>()
 
 /**
  * A reference-counted watermark file. The handle stays open, because opening costs more than
  * writing.
  */
-class MarkFile implements MarkMedium {
+class OpfsWatermarkFile implements WatermarkFile {
   #handle: Promise<SyncAccessHandle> | null = null
   #users = 0
 
@@ -75,28 +75,28 @@ class MarkFile implements MarkMedium {
     private readonly isShared: boolean
   ) {}
 
-  static async open(file: FileSystemFileHandle): Promise<MarkFile> {
+  static async open(file: FileSystemFileHandle): Promise<OpfsWatermarkFile> {
     const isShared = await hasWebLocks()
-    const mark = openFiles.get(file.name) ?? new MarkFile(file, isShared)
-    openFiles.set(file.name, mark)
-    mark.#users++
+    const watermarkFile = openFiles.get(file.name) ?? new OpfsWatermarkFile(file, isShared)
+    openFiles.set(file.name, watermarkFile)
+    watermarkFile.#users++
     try {
-      await mark.#opened()
-      return mark
+      await watermarkFile.#opened()
+      return watermarkFile
     } catch (error) {
-      await mark.close()
+      await watermarkFile.close()
       throw error
     }
   }
 
   read(): Promise<Uint8Array> {
-    return this.#use(readMark)
+    return this.#use(readWatermarkBytes)
   }
 
-  async update(change: Parameters<MarkMedium['update']>[0]): Promise<void> {
+  async update(change: Parameters<WatermarkFile['update']>[0]): Promise<void> {
     const apply = () =>
       this.#use(handle => {
-        const write = change(readMark(handle))
+        const write = change(readWatermarkBytes(handle))
         if (write === null) return
         writeAll(handle, write.bytes, write.at)
         handle.flush()
@@ -118,7 +118,7 @@ class MarkFile implements MarkMedium {
     if (this.#users <= 0) throw new StoreError('closed', 'The file that records this key’s votes was closed. Reload the page.')
     const handle = await this.#opened().catch((error: unknown) => {
       this.#handle = null
-      throw markError(error)
+      throw toWatermarkError(error)
     })
     try {
       return work(handle)
@@ -130,8 +130,8 @@ class MarkFile implements MarkMedium {
   }
 }
 
-function readMark(handle: SyncAccessHandle): Uint8Array {
-  const bytes = new Uint8Array(MARK_FILE_BYTES)
+function readWatermarkBytes(handle: SyncAccessHandle): Uint8Array {
+  const bytes = new Uint8Array(MAX_WATERMARK_FILE_BYTES)
   return bytes.subarray(0, handle.read(bytes, { at: 0 }))
 }
 
@@ -139,15 +139,15 @@ function readMark(handle: SyncAccessHandle): Uint8Array {
  * Returns a best-effort record of which agent owns a database.
  * @param name the file name, which must be unique for each database
  */
-export function noteInPrivateFile(name: string, agentIdOf: (identity: Identity) => string): MakersNote {
+export function opfsOwnerRecord(name: string, agentIdOf: (identity: Identity) => string): OwnerRecord {
   return {
     read: () =>
-      quietly(null, async root => {
+      bestEffort(null, async root => {
         const text = await (await (await root.getFileHandle(name)).getFile()).text()
-        return /^[0-9a-f]+$/.test(text) && text.length <= MAX_NOTE ? text : null
+        return /^[0-9a-f]+$/.test(text) && text.length <= MAX_OWNER_RECORD_LENGTH ? text : null
       }),
     write: identity =>
-      quietly(undefined, async root => {
+      bestEffort(undefined, async root => {
         const bytes = new TextEncoder().encode(agentIdOf(identity))
         // Safari has `createWritable` only since version 26.
         const handle = await openAccessHandle(await root.getFileHandle(name, { create: true }))
@@ -159,15 +159,15 @@ export function noteInPrivateFile(name: string, agentIdOf: (identity: Identity) 
           handle.close()
         }
       }),
-    remove: () => quietly(undefined, root => root.removeEntry(name))
+    remove: () => bestEffort(undefined, root => root.removeEntry(name))
   }
 }
 
-async function quietly<T>(otherwise: T, work: (root: FileSystemDirectoryHandle) => Promise<T>): Promise<T> {
+async function bestEffort<T>(fallback: T, work: (root: FileSystemDirectoryHandle) => Promise<T>): Promise<T> {
   try {
     const root = await opfsRoot()
-    return root === null ? otherwise : await work(root)
+    return root === null ? fallback : await work(root)
   } catch {
-    return otherwise
+    return fallback
   }
 }

@@ -44,7 +44,7 @@ class RtcBroker {
   /** Channels whose data is forwarded over the port. */
   readonly #forwarded = new Map<ChannelName, RTCDataChannel>()
   #transfer = false
-  #incoming = 0
+  #incomingCount = 0
 
   constructor(port: MessagePort) {
     this.#port = port
@@ -79,12 +79,12 @@ class RtcBroker {
   }
 
   #create(name: ConnectionName, configuration: RTCConfiguration): void {
-    if (this.#connections.size >= MAX_OPEN_CONNECTIONS) return this.#lost(name)
+    if (this.#connections.size >= MAX_OPEN_CONNECTIONS) return this.#reportFailed(name)
     let connection: RTCPeerConnection
     try {
       connection = new RTCPeerConnection(configuration)
     } catch {
-      return this.#lost(name)
+      return this.#reportFailed(name)
     }
     this.#connections.set(name, connection)
     for (const [event, state] of Object.entries(STATE_EVENTS)) {
@@ -92,12 +92,12 @@ class RtcBroker {
     }
     connection.addEventListener('icecandidate', ({ candidate }) => this.#post({ op: 'candidate', connection: name, candidate: candidate?.toJSON() ?? null }))
     connection.addEventListener('datachannel', ({ channel }) => {
-      this.#hand(channel, `page-${this.#incoming++}`, description => ({ op: 'incoming', connection: name, description }))
+      this.#deliverChannel(channel, `page-${this.#incomingCount++}`, description => ({ op: 'incoming', connection: name, description }))
     })
   }
 
   /** Reports a connection that could not be created as one that failed immediately. */
-  #lost(name: ConnectionName): void {
+  #reportFailed(name: ConnectionName): void {
     const states: ConnectionStates = { connectionState: 'failed', iceConnectionState: 'failed', iceGatheringState: 'complete', signalingState: 'closed' }
     this.#post({ op: 'states', connection: name, states, event: 'connectionState' })
   }
@@ -119,18 +119,18 @@ class RtcBroker {
     const owner = this.#connections.get(connection)
     try {
       if (!owner) throw new DOMException('the connection is closed', 'InvalidStateError')
-      this.#hand(owner.createDataChannel(label, options), channel, description => ({ op: 'attach', description }))
+      this.#deliverChannel(owner.createDataChannel(label, options), channel, description => ({ op: 'attach', description }))
     } catch {
       this.#post({ op: 'channelState', channel, readyState: 'closed', id: null })
     }
   }
 
   /** Transfers a channel to the worker or, if that is not possible, starts forwarding its data. */
-  #hand(real: RTCDataChannel, name: ChannelName, tell: (description: ChannelDescription) => ToWorker): void {
+  #deliverChannel(real: RTCDataChannel, name: ChannelName, toMessage: (description: ChannelDescription) => ToWorker): void {
     const description = { channel: name, label: real.label, id: real.id, protocol: real.protocol, readyState: real.readyState }
     if (this.#transfer) {
       try {
-        this.#port.postMessage(tell({ ...description, real }), [real])
+        this.#port.postMessage(toMessage({ ...description, real }), [real])
         return
       } catch {
         // This browser cannot transfer channels. Forward this channel and all later ones.
@@ -138,18 +138,18 @@ class RtcBroker {
       }
     }
     this.#forward(real, name)
-    this.#post(tell({ ...description, real: null }))
+    this.#post(toMessage({ ...description, real: null }))
   }
 
   #forward(real: RTCDataChannel, name: ChannelName): void {
     this.#forwarded.set(name, real)
     real.binaryType = 'arraybuffer'
-    const tellState = () => this.#post({ op: 'channelState', channel: name, readyState: real.readyState, id: real.id })
-    real.addEventListener('open', tellState)
-    real.addEventListener('closing', tellState)
+    const postState = () => this.#post({ op: 'channelState', channel: name, readyState: real.readyState, id: real.id })
+    real.addEventListener('open', postState)
+    real.addEventListener('closing', postState)
     real.addEventListener('close', () => {
       this.#forwarded.delete(name)
-      tellState()
+      postState()
     })
     real.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
       if (data instanceof ArrayBuffer) this.#port.postMessage({ op: 'message', channel: name, data } satisfies ToWorker, [data])

@@ -9,20 +9,20 @@ import type { ToPage, ToWorker } from './rtcProtocol'
  */
 describe('the WebRTC facade', () => {
   let page: MessagePort
-  let heard: ToPage[]
+  let received: ToPage[]
   let facade: RtcFacade | null
   const before = globalThis.RTCPeerConnection as unknown
 
-  const say = (message: ToWorker) => page.postMessage(message)
-  const heardOf = <Op extends ToPage['op']>(op: Op) => heard.filter((message): message is ToPage & { op: Op } => message.op === op)
+  const postToWorker = (message: ToWorker) => page.postMessage(message)
+  const receivedOf = <Op extends ToPage['op']>(op: Op) => received.filter((message): message is ToPage & { op: Op } => message.op === op)
 
   async function install(supported: boolean): Promise<void> {
     const { port1, port2 } = new MessageChannel()
     page = port1
-    heard = []
+    received = []
     page.onmessage = ({ data }: MessageEvent<ToPage>) => {
-      heard.push(data)
-      if (data.op === 'hello') say({ op: 'ready', supported })
+      received.push(data)
+      if (data.op === 'hello') postToWorker({ op: 'ready', supported })
     }
     facade = await installRtcFacade(port2, { transfer: true })
   }
@@ -35,7 +35,7 @@ describe('the WebRTC facade', () => {
   })
 
   it('asks the page to forward data when the worker has no RTCDataChannel', () => {
-    expect(heardOf('hello')).toEqual([{ op: 'hello', transfer: false }])
+    expect(receivedOf('hello')).toEqual([{ op: 'hello', transfer: false }])
     expect(facade!.dataPath()).toBe('forwarded')
   })
 
@@ -49,12 +49,12 @@ describe('the WebRTC facade', () => {
   it('forwards a call to the page and returns its result or error', async () => {
     const connection = new RTCPeerConnection({ iceServers: [] })
     const offer = connection.createOffer()
-    await vi.waitFor(() => expect(heardOf('call')).toHaveLength(1))
-    say({ op: 'result', call: heardOf('call')[0]!.call, value: { type: 'offer', sdp: 'v=0' } })
+    await vi.waitFor(() => expect(receivedOf('call')).toHaveLength(1))
+    postToWorker({ op: 'result', call: receivedOf('call')[0]!.call, value: { type: 'offer', sdp: 'v=0' } })
     expect(await offer).toMatchObject({ type: 'offer', sdp: 'v=0' })
     const failing = connection.setRemoteDescription({ type: 'answer', sdp: 'nonsense' })
-    await vi.waitFor(() => expect(heardOf('call')).toHaveLength(2))
-    say({ op: 'failure', call: heardOf('call')[1]!.call, name: 'InvalidAccessError', message: 'bad sdp' })
+    await vi.waitFor(() => expect(receivedOf('call')).toHaveLength(2))
+    postToWorker({ op: 'failure', call: receivedOf('call')[1]!.call, name: 'InvalidAccessError', message: 'bad sdp' })
     await expect(failing).rejects.toMatchObject({ name: 'InvalidAccessError', message: 'bad sdp' })
   })
 
@@ -63,50 +63,50 @@ describe('the WebRTC facade', () => {
     expect(channel.readyState).toBe('connecting')
     expect(() => channel.send(new ArrayBuffer(1))).toThrow(expect.objectContaining({ name: 'InvalidStateError' }))
     const opened = new Promise(resolve => channel.addEventListener('open', resolve))
-    await vi.waitFor(() => expect(heardOf('channel')).toHaveLength(1))
-    const { channel: name } = heardOf('channel')[0]!
-    say({ op: 'attach', description: { channel: name, label: '', id: 3, protocol: '', readyState: 'open', real: null } })
+    await vi.waitFor(() => expect(receivedOf('channel')).toHaveLength(1))
+    const { channel: name } = receivedOf('channel')[0]!
+    postToWorker({ op: 'attach', description: { channel: name, label: '', id: 3, protocol: '', readyState: 'open', real: null } })
     await opened
     expect([channel.readyState, channel.id]).toEqual(['open', 3])
     channel.send(new Uint8Array([9, 8, 7]).subarray(1))
     expect(channel.bufferedAmount).toBe(2)
-    await vi.waitFor(() => expect(heardOf('send').map(({ data }) => [...new Uint8Array(data)])).toEqual([[8, 7]]))
+    await vi.waitFor(() => expect(receivedOf('send').map(({ data }) => [...new Uint8Array(data)])).toEqual([[8, 7]]))
     const low = new Promise(resolve => (channel.onbufferedamountlow = resolve))
-    say({ op: 'drained', channel: name, bytes: 2 })
+    postToWorker({ op: 'drained', channel: name, bytes: 2 })
     await low
     expect(channel.bufferedAmount).toBe(0)
     const message = new Promise<MessageEvent<ArrayBuffer>>(resolve => (channel.onmessage = resolve))
-    say({ op: 'message', channel: name, data: Uint8Array.of(1, 2).buffer })
+    postToWorker({ op: 'message', channel: name, data: Uint8Array.of(1, 2).buffer })
     expect([...new Uint8Array((await message).data)]).toEqual([1, 2])
   })
 
   it('closes the channels of a connection that failed or was closed', async () => {
     const [failing, closing] = [new RTCPeerConnection(), new RTCPeerConnection()]
     const closed = [failing, closing].map(connection => new Promise(resolve => connection.createDataChannel('').addEventListener('close', resolve)))
-    await vi.waitFor(() => expect(heardOf('create')).toHaveLength(2))
+    await vi.waitFor(() => expect(receivedOf('create')).toHaveLength(2))
     const states = { connectionState: 'failed', iceConnectionState: 'failed', iceGatheringState: 'complete', signalingState: 'stable' } as const
     const changed = new Promise(resolve => (failing.onconnectionstatechange = resolve))
-    say({ op: 'states', connection: heardOf('create')[0]!.connection, states, event: 'connectionState' })
+    postToWorker({ op: 'states', connection: receivedOf('create')[0]!.connection, states, event: 'connectionState' })
     await changed
     expect(failing.connectionState).toBe('failed')
     closing.close()
     await Promise.all(closed)
-    await vi.waitFor(() => expect(heardOf('close').map(({ connection }) => connection)).toEqual([heardOf('create')[1]!.connection]))
+    await vi.waitFor(() => expect(receivedOf('close').map(({ connection }) => connection)).toEqual([receivedOf('create')[1]!.connection]))
   })
 
   it("leaves libp2p's init channel to the side that opened it", async () => {
     const connection = new RTCPeerConnection()
     const incoming = new Promise<RTCDataChannel>(resolve => (connection.ondatachannel = ({ channel }) => resolve(channel)))
-    await vi.waitFor(() => expect(heardOf('create')).toHaveLength(1))
+    await vi.waitFor(() => expect(receivedOf('create')).toHaveLength(1))
     const description = { channel: 'page-0', label: 'init', id: 1, protocol: '', readyState: 'open', real: null } as const
-    say({ op: 'incoming', connection: heardOf('create')[0]!.connection, description })
+    postToWorker({ op: 'incoming', connection: receivedOf('create')[0]!.connection, description })
     const channel = await incoming
     channel.close()
     expect(channel.readyState).toBe('open')
     const closed = new Promise(resolve => (channel.onclose = resolve))
-    say({ op: 'channelState', channel: 'page-0', readyState: 'closed', id: 1 })
+    postToWorker({ op: 'channelState', channel: 'page-0', readyState: 'closed', id: 1 })
     await closed
-    expect(heardOf('closeChannel')).toEqual([])
+    expect(receivedOf('closeChannel')).toEqual([])
   })
 
   it('throws a typed error at the connection limit and does not count closed connections', () => {

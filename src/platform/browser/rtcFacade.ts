@@ -15,12 +15,12 @@ const MAX_FORWARD_BUFFER_BYTES = 16 * 1024 * 1024
  * Lower bound for a real channel's `bufferedAmountLowThreshold`. libp2p asks for zero, which would
  * fire an event after nearly every message, although it only stops writing at twice this value.
  */
-const ROOM_AGAIN_BYTES = 1024 * 1024
+const MIN_LOW_THRESHOLD_BYTES = 1024 * 1024
 /**
  * Maximum size of a coalesced message. It equals libp2p's own message limit, because some peers
  * accept nothing larger.
  */
-const MAX_JOINED_BYTES = 16 * 1024
+const MAX_COALESCED_BYTES = 16 * 1024
 /**
  * How long to wait for the page's reply to 'hello' before running without WebRTC. The page replies
  * immediately unless its main thread is blocked.
@@ -156,9 +156,9 @@ class RtcClient {
       case 'candidate':
         return this.#connections.get(message.connection)?.onCandidate(message.candidate)
       case 'attach':
-        return this.channels.get(message.description.channel)?.attach(this.#noted(message.description))
+        return this.channels.get(message.description.channel)?.attach(this.#noteTransferResult(message.description))
       case 'incoming':
-        return this.#connections.get(message.connection)?.onIncoming(this.#noted(message.description))
+        return this.#connections.get(message.connection)?.onIncoming(this.#noteTransferResult(message.description))
       case 'message':
         return this.channels.get(message.channel)?.onMessage(message.data)
       case 'drained':
@@ -179,7 +179,7 @@ class RtcClient {
    * Records a failed transfer. The page can fail to transfer a channel even though the worker has
    * RTCDataChannel.
    */
-  #noted(description: ChannelDescription): ChannelDescription {
+  #noteTransferResult(description: ChannelDescription): ChannelDescription {
     if (!description.real) this.transfer = false
     return description
   }
@@ -283,7 +283,7 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
   /** As in the standard, a local close fires no event on the connection. */
   close(): void {
     if (this.connectionState === 'closed') return
-    this.#end()
+    this.#markClosed()
     this.#client.forget(this.#name)
   }
 
@@ -311,7 +311,7 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
     return channel
   }
 
-  #end(): void {
+  #markClosed(): void {
     this.connectionState = 'closed'
     this.iceConnectionState = 'closed'
     this.signalingState = 'closed'
@@ -345,7 +345,7 @@ class FacadeChannel extends FacadeTarget {
    */
   readonly #closedByDialler: boolean
   /** Forwarded bytes that have not left the page yet. */
-  #waiting = 0
+  #unsentBytes = 0
   /** Data passed to `send` that has not been flushed yet. */
   #outbox: Uint8Array<ArrayBuffer>[] = []
   #outboxBytes = 0
@@ -372,11 +372,11 @@ class FacadeChannel extends FacadeTarget {
   }
   set bufferedAmountLowThreshold(bytes: number) {
     this.#lowThreshold = bytes
-    if (this.#real) this.#real.bufferedAmountLowThreshold = Math.max(bytes, ROOM_AGAIN_BYTES)
+    if (this.#real) this.#real.bufferedAmountLowThreshold = Math.max(bytes, MIN_LOW_THRESHOLD_BYTES)
   }
 
   get bufferedAmount(): number {
-    return this.#outboxBytes + (this.#real ? this.#real.bufferedAmount : this.#waiting)
+    return this.#outboxBytes + (this.#real ? this.#real.bufferedAmount : this.#unsentBytes)
   }
 
   /**
@@ -392,19 +392,19 @@ class FacadeChannel extends FacadeTarget {
     const bytes = data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
     if (!this.#real && this.bufferedAmount + bytes.length > MAX_FORWARD_BUFFER_BYTES)
       throw new DOMException('the buffer for data forwarded to the page is full', 'OperationError')
-    if (this.#outboxBytes + bytes.length > MAX_JOINED_BYTES) this.#handOver()
-    if (this.#outbox.length === 0) queueMicrotask(() => this.#handOver())
+    if (this.#outboxBytes + bytes.length > MAX_COALESCED_BYTES) this.#flush()
+    if (this.#outbox.length === 0) queueMicrotask(() => this.#flush())
     this.#outbox.push(bytes)
     this.#outboxBytes += bytes.length
   }
 
-  #handOver(): void {
+  #flush(): void {
     if (this.#outbox.length === 0) return
     const bytes = concat(...this.#outbox) as Uint8Array<ArrayBuffer>
     this.#outbox = []
     this.#outboxBytes = 0
     if (!this.#real) {
-      this.#waiting += bytes.length
+      this.#unsentBytes += bytes.length
       return this.#client.post({ op: 'send', channel: this.name, data: bytes.buffer }, [bytes.buffer])
     }
     try {
@@ -416,7 +416,7 @@ class FacadeChannel extends FacadeTarget {
 
   close(): void {
     if (this.readyState === 'closing' || this.readyState === 'closed' || this.#closedByDialler) return
-    this.#handOver()
+    this.#flush()
     this.readyState = 'closing'
     if (this.#real) this.#real.close()
     else this.#client.post({ op: 'closeChannel', channel: this.name })
@@ -431,7 +431,7 @@ class FacadeChannel extends FacadeTarget {
     this.#real = real
     if (!real) return this.onState(readyState, id)
     real.binaryType = this.#binaryType
-    real.bufferedAmountLowThreshold = Math.max(this.#lowThreshold, ROOM_AGAIN_BYTES)
+    real.bufferedAmountLowThreshold = Math.max(this.#lowThreshold, MIN_LOW_THRESHOLD_BYTES)
     real.onopen = () => this.onState('open', real.id)
     real.onclosing = () => this.onState('closing', real.id)
     real.onclose = () => this.onState('closed', real.id)
@@ -458,8 +458,8 @@ class FacadeChannel extends FacadeTarget {
   }
 
   onDrained(bytes: number): void {
-    const before = this.#waiting
-    this.#waiting -= bytes
-    if (before > this.#lowThreshold && this.#waiting <= this.#lowThreshold) this.emit(new Event('bufferedamountlow'))
+    const before = this.#unsentBytes
+    this.#unsentBytes -= bytes
+    if (before > this.#lowThreshold && this.#unsentBytes <= this.#lowThreshold) this.emit(new Event('bufferedamountlow'))
   }
 }

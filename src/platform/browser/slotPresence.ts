@@ -6,7 +6,7 @@
 import { openChannel } from './openChannel'
 
 /** How long one probe waits: an idle worker answers within a few milliseconds. */
-const PROBE_MS = 300
+const PROBE_TIMEOUT_MS = 300
 
 interface Probe {
   kind: 'ask' | 'answer'
@@ -40,7 +40,7 @@ export class SlotPresence {
    */
   async probe(name: string): Promise<boolean> {
     await new Promise<void>(resolve => {
-      const timer = setTimeout(resolve, PROBE_MS)
+      const timer = setTimeout(resolve, PROBE_TIMEOUT_MS)
       this.#onAnswer = () => {
         if (!this.#answered.has(name)) return
         clearTimeout(timer)

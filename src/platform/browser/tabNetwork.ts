@@ -25,13 +25,13 @@ const KEEPALIVE_MS = 2_000
  * A tab that is silent for this long is considered gone. Three keep-alive intervals tolerate a
  * briefly busy tab.
  */
-const SILENCE_MS = 3 * KEEPALIVE_MS
+const PEER_TIMEOUT_MS = 3 * KEEPALIVE_MS
 
 /**
  * A message on the BroadcastChannel. `bytes` is an opaque payload, and `parseMessage` validates all
  * other fields.
  */
-type Note =
+type TabMessage =
   | { op: 'here'; from: PeerId; to: PeerId | null }
   | { op: 'bye'; from: PeerId }
   /**
@@ -42,7 +42,7 @@ type Note =
   | { op: 'ask'; from: PeerId; to: PeerId; id: number; bytes: Uint8Array }
   | { op: 'answer'; from: PeerId; to: PeerId; id: number; code: 'ok' | 'refused' | 'too-large'; bytes: Uint8Array }
 
-interface Pending {
+interface PendingRequest {
   peer: PeerId
   resolve: (bytes: Uint8Array) => void
   reject: (error: RequestError) => void
@@ -56,13 +56,13 @@ interface Pending {
 export class TabNetwork implements Network {
   readonly peerId: PeerId
   readonly #channelName: string
-  readonly #tabs = new Map<PeerId, { since: number; heard: number; answering: number }>()
-  readonly #pending = new Map<number, Pending>()
+  readonly #tabs = new Map<PeerId, { since: number; lastSeenAt: number; inboundRequests: number }>()
+  readonly #pending = new Map<number, PendingRequest>()
   #channel: BroadcastChannel | null = null
   #handlers: NetworkHandlers | null = null
   #keepalive: ReturnType<typeof setInterval> | undefined
   #cut: ReadonlySet<PeerId> = new Set()
-  #lastRequest = 0
+  #lastRequestId = 0
 
   constructor(peerId: PeerId, networkId: string) {
     this.peerId = peerId
@@ -73,11 +73,11 @@ export class TabNetwork implements Network {
     this.#handlers = handlers
     this.#channel = new BroadcastChannel(this.#channelName)
     this.#channel.onmessage = ({ data }: MessageEvent<unknown>) => {
-      const note = noteOf(data)
-      if (note) this.#receive(note)
+      const message = parseMessage(data)
+      if (message) this.#receive(message)
     }
     this.#post({ op: 'here', from: this.peerId, to: null })
-    this.#keepalive = setInterval(() => this.#beat(), KEEPALIVE_MS)
+    this.#keepalive = setInterval(() => this.#onKeepalive(), KEEPALIVE_MS)
   }
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
@@ -91,7 +91,7 @@ export class TabNetwork implements Network {
     if (bytes.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `the request has ${bytes.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`)
     if (this.#cut.has(peer) || !this.#tabs.has(peer)) throw new RequestError('unreachable', `no link to tab ${peer}`)
     if (this.#pending.size >= MAX_PENDING_REQUESTS) throw new RequestError('refused', 'too many requests are waiting for a response')
-    const id = ++this.#lastRequest
+    const id = ++this.#lastRequestId
     let timer: ReturnType<typeof setTimeout> | undefined
     try {
       return await new Promise((resolve, reject) => {
@@ -129,51 +129,51 @@ export class TabNetwork implements Network {
     this.#tabs.clear()
   }
 
-  #receive(note: Note): void {
-    if (note.from === this.peerId || ('to' in note && note.to !== null && note.to !== this.peerId)) return
-    if (note.op === 'bye') return this.#lose(note.from)
-    if (!this.#notice(note.from) || this.#cut.has(note.from)) return
-    if (note.op === 'gossip' && !note.except.includes(this.peerId)) void this.#handlers?.onGossip(note.from, note.topic, note.bytes)
-    if (note.op === 'ask') void this.#answer(note)
-    if (note.op === 'answer') this.#settle(note)
+  #receive(message: TabMessage): void {
+    if (message.from === this.peerId || ('to' in message && message.to !== null && message.to !== this.peerId)) return
+    if (message.op === 'bye') return this.#removePeer(message.from)
+    if (!this.#touchPeer(message.from) || this.#cut.has(message.from)) return
+    if (message.op === 'gossip' && !message.except.includes(this.peerId)) void this.#handlers?.onGossip(message.from, message.topic, message.bytes)
+    if (message.op === 'ask') void this.#handleRequest(message)
+    if (message.op === 'answer') this.#settle(message)
   }
 
   /**
    * Records that a tab is alive, and announces this tab to it if it is new.
    * @returns false if the tab is new and `MAX_TABS` has been reached
    */
-  #notice(peer: PeerId): boolean {
+  #touchPeer(peer: PeerId): boolean {
     const now = Date.now()
     const known = this.#tabs.get(peer)
     if (known) {
-      known.heard = now
+      known.lastSeenAt = now
       return true
     }
     if (this.#tabs.size >= MAX_TABS) return false
-    this.#tabs.set(peer, { since: now, heard: now, answering: 0 })
+    this.#tabs.set(peer, { since: now, lastSeenAt: now, inboundRequests: 0 })
     this.#post({ op: 'here', from: this.peerId, to: peer })
     this.#handlers?.onLinks(this.links())
     return true
   }
 
-  #lose(peer: PeerId): void {
+  #removePeer(peer: PeerId): void {
     if (!this.#tabs.delete(peer)) return
     for (const pending of this.#pending.values()) if (pending.peer === peer) pending.reject(new RequestError('unreachable', 'the tab was closed'))
     this.#handlers?.onLinks(this.links())
   }
 
-  #beat(): void {
+  #onKeepalive(): void {
     this.#post({ op: 'here', from: this.peerId, to: null })
-    const silentSince = Date.now() - SILENCE_MS
-    for (const [peer, { heard }] of this.#tabs) if (heard < silentSince) this.#lose(peer)
+    const silentSince = Date.now() - PEER_TIMEOUT_MS
+    for (const [peer, { lastSeenAt }] of this.#tabs) if (lastSeenAt < silentSince) this.#removePeer(peer)
   }
 
-  async #answer({ from, id, bytes }: Note & { op: 'ask' }): Promise<void> {
+  async #handleRequest({ from, id, bytes }: TabMessage & { op: 'ask' }): Promise<void> {
     const reply = (code: 'ok' | 'refused' | 'too-large', answer: Uint8Array = new Uint8Array()) =>
       this.#post({ op: 'answer', from: this.peerId, to: from, id, code, bytes: answer })
     const tab = this.#tabs.get(from)
-    if (!tab || tab.answering >= MAX_INBOUND_REQUESTS_PER_PEER || bytes.length > MAX_REQUEST_BYTES) return reply('refused')
-    tab.answering++
+    if (!tab || tab.inboundRequests >= MAX_INBOUND_REQUESTS_PER_PEER || bytes.length > MAX_REQUEST_BYTES) return reply('refused')
+    tab.inboundRequests++
     try {
       const answer = await this.#handlers!.onRequest(from, bytes)
       // Drop the response if the peer was partitioned off while the request was being handled.
@@ -183,19 +183,19 @@ export class TabNetwork implements Network {
     } catch {
       reply('refused')
     } finally {
-      tab.answering--
+      tab.inboundRequests--
     }
   }
 
-  #settle({ from, id, code, bytes }: Note & { op: 'answer' }): void {
+  #settle({ from, id, code, bytes }: TabMessage & { op: 'answer' }): void {
     const pending = this.#pending.get(id)
     if (pending?.peer !== from) return
     if (code === 'ok') pending.resolve(bytes)
     else pending.reject(new RequestError(code, code === 'refused' ? 'the tab rejected the request' : `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`))
   }
 
-  #post(note: Note): void {
-    this.#channel?.postMessage(note)
+  #post(message: TabMessage): void {
+    this.#channel?.postMessage(message)
   }
 }
 
@@ -204,7 +204,7 @@ export class TabNetwork implements Network {
  * to the channel.
  * @returns null if the data is malformed
  */
-function noteOf(data: unknown): Note | null {
+function parseMessage(data: unknown): TabMessage | null {
   if (typeof data !== 'object' || data === null) return null
   const { op, from, to, except, topic, id, code, bytes } = data as Record<string, unknown>
   if (typeof from !== 'string') return null
@@ -216,5 +216,5 @@ function noteOf(data: unknown): Note | null {
     (op === 'gossip' && TOPICS.some(known => known === topic) && Array.isArray(except) && isBytes && bytes.length <= MAX_GOSSIP_BYTES) ||
     (op === 'ask' && addressed) ||
     (op === 'answer' && addressed && (code === 'ok' || code === 'refused' || code === 'too-large'))
-  return valid ? (data as Note) : null
+  return valid ? (data as TabMessage) : null
 }

@@ -21,20 +21,20 @@ export interface NetworkFixture {
  * The timeout can be generous because a wait ends as soon as its condition holds. Only a failing
  * test takes this long.
  */
-const PATIENCE_MS = 20_000
-const eventually = { timeout: PATIENCE_MS, interval: 20 }
+const WAIT_TIMEOUT_MS = 20_000
+const eventually = { timeout: WAIT_TIMEOUT_MS, interval: 20 }
 /** Long enough for a request between processes on a busy machine. */
-const REQUEST_MS = 10_000
+const REQUEST_TIMEOUT_MS = 10_000
 
-interface Heard {
+interface ReceivedMessage {
   from: string
   topic: Topic
   text: string
 }
 
 /** Wraps a network and records what it receives. */
-class Peer {
-  readonly heard: Heard[] = []
+class TestPeer {
+  readonly received: ReceivedMessage[] = []
   readonly linkLists: PeerLink[][] = []
   verdict: Verdict = 'accept'
   answer: (from: string, bytes: Uint8Array) => Promise<Uint8Array> = async (_from, bytes) => bytes
@@ -48,7 +48,7 @@ class Peer {
   start(): Promise<void> {
     const handlers: NetworkHandlers = {
       onGossip: async (from, topic, bytes) => {
-        this.heard.push({ from, topic, text: new TextDecoder().decode(bytes) })
+        this.received.push({ from, topic, text: new TextDecoder().decode(bytes) })
         return this.verdict
       },
       onRequest: (from, bytes) => this.answer(from, bytes),
@@ -58,14 +58,14 @@ class Peer {
   }
 
   texts(): string[] {
-    return this.heard.map(({ text }) => text)
+    return this.received.map(({ text }) => text)
   }
 
-  say(text: string, topic: Topic = 'announce'): Promise<Delivery> {
+  publishText(text: string, topic: Topic = 'announce'): Promise<Delivery> {
     return this.network.publish(topic, new TextEncoder().encode(text))
   }
 
-  sees(other: Peer): boolean {
+  isLinkedTo(other: TestPeer): boolean {
     return this.network.links().some(({ peerId }) => peerId === other.id)
   }
 }
@@ -73,18 +73,18 @@ class Peer {
 /** Registers the contract tests that every `Network` adapter must pass. */
 export function networkContract(name: string, fixture: NetworkFixture): void {
   describe(`Network contract: ${name}`, () => {
-    let peers: Peer[] = []
+    let peers: TestPeer[] = []
 
-    const start = async (networks: Network[]): Promise<Peer[]> => {
-      peers = networks.map(network => new Peer(network))
+    const start = async (networks: Network[]): Promise<TestPeer[]> => {
+      peers = networks.map(network => new TestPeer(network))
       await Promise.all(peers.map(peer => peer.start()))
       return peers
     }
 
     /** Starts `count` peers and waits until each has received a message from all the others. */
-    const room = async (count: number): Promise<Peer[]> => {
+    const startRoom = async (count: number): Promise<TestPeer[]> => {
       await start(await fixture.create(count))
-      await hearEachOther(peers, peers, 'hello')
+      await waitForDelivery(peers, peers, 'hello')
       return peers
     }
 
@@ -95,26 +95,26 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
     })
 
     it('delivers a message on its topic to every peer except the sender', async () => {
-      const [a, b, c] = (await room(3)) as [Peer, Peer, Peer]
-      void a.say('a vote', 'vote')
-      void a.say('a transaction', 'tx')
+      const [a, b, c] = (await startRoom(3)) as [TestPeer, TestPeer, TestPeer]
+      void a.publishText('a vote', 'vote')
+      void a.publishText('a transaction', 'tx')
       for (const peer of [b, c]) {
         await vi.waitFor(() => expect(peer.texts()).toEqual(expect.arrayContaining(['a vote', 'a transaction'])), eventually)
-        expect(peer.heard.find(({ text }) => text === 'a vote')?.topic).toBe('vote')
-        expect(peer.heard.find(({ text }) => text === 'a transaction')?.topic).toBe('tx')
+        expect(peer.received.find(({ text }) => text === 'a vote')?.topic).toBe('vote')
+        expect(peer.received.find(({ text }) => text === 'a transaction')?.topic).toBe('tx')
       }
       expect(a.texts()).not.toContain('a vote')
     })
 
     it('reports which peers a published message was sent to and which failed', async () => {
-      const [a, b, c] = (await room(3)) as [Peer, Peer, Peer]
+      const [a, b, c] = (await startRoom(3)) as [TestPeer, TestPeer, TestPeer]
       // The list may include other peers, such as a relay, which can take longer to subscribe.
       await vi.waitFor(
-        async () => expect(await a.say('to all')).toMatchObject({ sent: expect.arrayContaining([b.id, c.id]) as string[], failed: [] }),
+        async () => expect(await a.publishText('to all')).toMatchObject({ sent: expect.arrayContaining([b.id, c.id]) as string[], failed: [] }),
         eventually
       )
       a.network.cut([c.id])
-      const { sent, failed } = await a.say('to one')
+      const { sent, failed } = await a.publishText('to one')
       expect([sent.includes(b.id), sent.includes(c.id)]).toEqual([true, false])
       // The cut link may already be closed, in which case no failure is reported.
       expect([c.id]).toEqual(expect.arrayContaining([...failed]))
@@ -122,22 +122,22 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
     })
 
     it('delivers the same bytes again when they are published again (R7)', async () => {
-      const [a, b] = (await room(2)) as [Peer, Peer]
-      void a.say('once')
+      const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
+      void a.publishText('once')
       await vi.waitFor(() => expect(b.texts()).toContain('once'), eventually)
-      void a.say('once')
+      void a.publishText('once')
       await vi.waitFor(() => expect(b.texts().filter(text => text === 'once')).toHaveLength(2), eventually)
     })
 
     it('answers a request and passes the sender\'s id to the handler', async () => {
-      const [a, b] = (await room(2)) as [Peer, Peer]
+      const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
       b.answer = async (from, bytes) => new TextEncoder().encode(`${from} asked ${new TextDecoder().decode(bytes)}`)
-      const answer = await a.network.request(b.id, new TextEncoder().encode('what?'), REQUEST_MS)
+      const answer = await a.network.request(b.id, new TextEncoder().encode('what?'), REQUEST_TIMEOUT_MS)
       expect(new TextDecoder().decode(answer)).toBe(`${a.id} asked what?`)
     })
 
     it('transfers a request of the maximum size and a large response intact', async () => {
-      const [a, b] = (await room(2)) as [Peer, Peer]
+      const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
       const request = Uint8Array.from({ length: fixture.maxRequestBytes }, (_, index) => index * 7)
       const large = Uint8Array.from({ length: 3 * 1024 * 1024 }, (_, index) => index * 13)
       let received = new Uint8Array()
@@ -145,14 +145,14 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
         received = bytes.slice()
         return large
       }
-      const answer = await a.network.request(b.id, request, REQUEST_MS)
+      const answer = await a.network.request(b.id, request, REQUEST_TIMEOUT_MS)
       expect(Buffer.compare(received, request)).toBe(0)
       expect(Buffer.compare(answer, large)).toBe(0)
     })
 
     it('rejects a failed request with the code unreachable, timeout, refused or too-large', async () => {
-      const [a, b] = (await room(2)) as [Peer, Peer]
-      const ask = (peer: string, bytes: Uint8Array, ms = REQUEST_MS) => a.network.request(peer, bytes, ms).then(() => 'answered', codeOf)
+      const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
+      const ask = (peer: string, bytes: Uint8Array, ms = REQUEST_TIMEOUT_MS) => a.network.request(peer, bytes, ms).then(() => 'answered', codeOf)
       expect(await ask('12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN', Uint8Array.of(1))).toBe('unreachable')
       b.answer = () => new Promise(() => undefined)
       expect(await ask(b.id, Uint8Array.of(1), 150)).toBe('timeout')
@@ -166,31 +166,31 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
     })
 
     it('answers many concurrent requests', async () => {
-      const [a, b] = (await room(2)) as [Peer, Peer]
-      const answers = await Promise.all(Array.from({ length: 12 }, (_, index) => a.network.request(b.id, Uint8Array.of(index), REQUEST_MS)))
+      const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
+      const answers = await Promise.all(Array.from({ length: 12 }, (_, index) => a.network.request(b.id, Uint8Array.of(index), REQUEST_TIMEOUT_MS)))
       expect(answers.map(([first]) => first)).toEqual(Array.from({ length: 12 }, (_, index) => index))
     })
 
     it('lists its links and reports each change', async () => {
-      const [a, b] = (await room(2)) as [Peer, Peer]
-      await vi.waitFor(() => expect(a.sees(b) && b.sees(a)).toBe(true), eventually)
+      const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
+      await vi.waitFor(() => expect(a.isLinkedTo(b) && b.isLinkedTo(a)).toBe(true), eventually)
       const link = a.network.links().find(({ peerId }) => peerId === b.id)!
       expect(['webrtc', 'websocket', 'tab', 'relayed']).toContain(link.transport)
-      expect(link.since).toBeGreaterThan(Date.now() - 2 * PATIENCE_MS)
+      expect(link.since).toBeGreaterThan(Date.now() - 2 * WAIT_TIMEOUT_MS)
       expect(a.linkLists.at(-1)).toEqual(a.network.links())
       await b.network.stop()
       await vi.waitFor(() => expect(a.linkLists.at(-1)?.some(({ peerId }) => peerId === b.id)).toBe(false), eventually)
-      expect(a.sees(b)).toBe(false)
+      expect(a.isLinkedTo(b)).toBe(false)
     })
 
     it('drops traffic in both directions when one side cuts a peer, and recovers when the cut is lifted', async () => {
-      const [a, b, c] = (await room(3)) as [Peer, Peer, Peer]
+      const [a, b, c] = (await startRoom(3)) as [TestPeer, TestPeer, TestPeer]
       // Stop c from forwarding, so that messages between a and b cannot bypass the cut.
       c.verdict = 'ignore'
       a.network.cut([b.id])
       // Until now b and c may only have been connected through a. Retry until their direct link is
       // ready.
-      await hearEachOther([a, b], [c], 'cut')
+      await waitForDelivery([a, b], [c], 'cut')
       expect(await a.network.request(b.id, Uint8Array.of(1), 500).then(() => 'answered', codeOf)).not.toBe('answered')
       expect(await b.network.request(a.id, Uint8Array.of(1), 500).then(() => 'answered', codeOf)).not.toBe('answered')
       // The failed requests above gave the earlier gossip enough time to arrive.
@@ -198,22 +198,22 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       expect(b.texts()).not.toContain(`cut from ${a.id}`)
       a.network.cut([])
       c.verdict = 'accept'
-      await hearEachOther([a], [b], 'healed')
-      await vi.waitFor(async () => expect(await a.network.request(b.id, Uint8Array.of(9), REQUEST_MS)).toEqual(Uint8Array.of(9)), eventually)
-      await vi.waitFor(async () => expect(await b.network.request(a.id, Uint8Array.of(8), REQUEST_MS)).toEqual(Uint8Array.of(8)), eventually)
+      await waitForDelivery([a], [b], 'healed')
+      await vi.waitFor(async () => expect(await a.network.request(b.id, Uint8Array.of(9), REQUEST_TIMEOUT_MS)).toEqual(Uint8Array.of(9)), eventually)
+      await vi.waitFor(async () => expect(await b.network.request(a.id, Uint8Array.of(8), REQUEST_TIMEOUT_MS)).toEqual(Uint8Array.of(8)), eventually)
     })
 
     it.runIf(fixture.createLine)('forwards a message only if the handler accepts it', async () => {
-      const [a, b, c] = (await start(await fixture.createLine!())) as [Peer, Peer, Peer]
-      await hearEachOther(peers, peers, 'hello')
+      const [a, b, c] = (await start(await fixture.createLine!())) as [TestPeer, TestPeer, TestPeer]
+      await waitForDelivery(peers, peers, 'hello')
       b.verdict = 'ignore'
-      void a.say('ignored in the middle')
+      void a.publishText('ignored in the middle')
       await vi.waitFor(() => expect(b.texts()).toContain('ignored in the middle'), eventually)
       b.verdict = 'accept'
-      void a.say('accepted in the middle')
+      void a.publishText('accepted in the middle')
       await vi.waitFor(() => expect(c.texts()).toContain('accepted in the middle'), eventually)
       expect(c.texts()).not.toContain('ignored in the middle')
-      expect(c.heard.find(({ text }) => text === 'accepted in the middle')?.from).toBe(b.id)
+      expect(c.received.find(({ text }) => text === 'accepted in the middle')?.from).toBe(b.id)
     })
   })
 }
@@ -222,17 +222,17 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
  * Republishes each sender's greeting until every receiver has it. Peers take a moment to connect,
  * and a `Network` may drop messages.
  */
-async function hearEachOther(speakers: Peer[], listeners: Peer[], greeting: string): Promise<void> {
-  const text = (peer: Peer) => `${greeting} from ${peer.id}`
+async function waitForDelivery(senders: TestPeer[], receivers: TestPeer[], greeting: string): Promise<void> {
+  const text = (peer: TestPeer) => `${greeting} from ${peer.id}`
   await vi.waitFor(
     () => {
-      for (const speaker of speakers) {
-        const deaf = listeners.filter(listener => listener !== speaker && !listener.texts().includes(text(speaker)))
-        if (deaf.length > 0) void speaker.say(text(speaker))
-        expect(deaf.map(({ id }) => id)).toEqual([])
+      for (const sender of senders) {
+        const unreached = receivers.filter(receiver => receiver !== sender && !receiver.texts().includes(text(sender)))
+        if (unreached.length > 0) void sender.publishText(text(sender))
+        expect(unreached.map(({ id }) => id)).toEqual([])
       }
     },
-    { timeout: PATIENCE_MS, interval: 100 }
+    { timeout: WAIT_TIMEOUT_MS, interval: 100 }
   )
 }
 

@@ -4,9 +4,9 @@
  */
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { rowOfRest } from '../../core/consensus/rest'
+import { abstentionToRow } from '../../core/consensus/rest'
 import type { VoteRow } from '../../core/consensus/voteGuard'
-import { EMPTY_BATCH, KEPT_SNAPSHOTS, StoreError } from '../../node/ports'
+import { EMPTY_BATCH, RETAINED_SNAPSHOTS, StoreError } from '../../node/ports'
 import type {
   CommitBatch,
   Identity,
@@ -18,15 +18,15 @@ import type {
   StoredSnapshot,
   StoredStateHeader
 } from '../../node/ports'
-import { MarkKeeper, NO_PROMISES } from '../../node/store/promiseMark'
-import type { OpenMark } from '../../node/store/promiseMark'
-import { RANGE_MAX_BLOCKS } from '../../node/store/reading'
+import { WatermarkStore, EMPTY_WATERMARK } from '../../node/store/promiseMark'
+import type { OpenWatermark } from '../../node/store/promiseMark'
+import { MAX_READ_BLOCKS } from '../../node/store/reading'
 import { StoreModel } from './storeModel'
 
 /** What a `NodeStore` adapter must provide to run the contract suite. */
 export interface StoreHarness {
   /** Opens the named database, creating it if necessary. Every test uses new names. */
-  open(name: string, openMark: OpenMark): Promise<NodeStore>
+  open(name: string, openWatermark: OpenWatermark): Promise<NodeStore>
   /**
    * Backs up the named database, which must be closed.
    * @returns a function that restores the backup; the database must be closed again first. A backup
@@ -45,7 +45,7 @@ export interface StoreHarness {
 const MODEL_STEPS = 40
 const MODEL_RUNS = 60
 /** Number of random histories to run against two databases that share a key. */
-const TWIN_RUNS = 100
+const SHARED_KEY_RUNS = 100
 
 const hashOf = (height: number, branch = 0): string => `${height.toString(16).padStart(4, '0')}${branch.toString(16).padStart(2, '0')}`
 /** Gives some blocks no subjects and others several. */
@@ -83,9 +83,9 @@ const snapshotAt = (height: number, chunks: readonly number[] = [], branch = 0):
  * Builds a snapshot entry for a commit. `included` lists the chunks written with it, by default all
  * that it references.
  */
-const snapshot = (height: number, chunks: readonly number[] = [], carried = chunks): NonNullable<CommitBatch['snapshot']> => ({
+const snapshot = (height: number, chunks: readonly number[] = [], included = chunks): NonNullable<CommitBatch['snapshot']> => ({
   snapshot: snapshotAt(height, chunks),
-  chunks: carried.map(chunk)
+  chunks: included.map(chunk)
 })
 const stateHeader = (height: number, epoch: number): StoredStateHeader => ({ height, epoch, bytes: Uint8Array.of(height & 255, epoch) })
 const final = (height: number, branch = 0): { height: number; hash: string } => ({ height, hash: hashOf(height, branch) })
@@ -101,15 +101,15 @@ const GENESIS = Uint8Array.of(1, 2, 3)
 /** Registers the contract tests for the adapter called `name`. */
 export function storeContract(name: string, harness: StoreHarness): void {
   const opened: NodeStore[] = []
-  let databases = 0
-  const fresh = (): string => `contract-${++databases}`
-  const marks = new TestMarks()
+  let databaseCount = 0
+  const newDatabaseName = (): string => `contract-${++databaseCount}`
+  const watermarks = new InMemoryWatermarks()
   const open = async (database: string): Promise<NodeStore> => {
-    const store = await harness.open(database, marks.open)
+    const store = await harness.open(database, watermarks.open)
     opened.push(store)
     return store
   }
-  const withBlocks = async (heights: number[], database = fresh()): Promise<NodeStore> => {
+  const withBlocks = async (heights: number[], database = newDatabaseName()): Promise<NodeStore> => {
     const store = await open(database)
     await store.init(GENESIS)
     await store.commit(batch({ blocks: heights.map(h => block(h)) }))
@@ -128,7 +128,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
 
     describe('identity', () => {
       it('is created once and persisted', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         const first = await store.identity(() => key(1))
         expect(await store.identity(() => key(2))).toEqual(first)
@@ -136,27 +136,27 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('is created only once when two callers race', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         const [a, b] = await Promise.all([store.identity(() => key(1)), store.identity(() => key(2))])
         expect(a).toEqual(b)
       })
 
       it('can be replaced, key and name together', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         await store.identity(() => key(1))
-        await store.replaceIdentity(key(9, 'Fern'), NO_PROMISES)
+        await store.replaceIdentity(key(9, 'Fern'), EMPTY_WATERMARK)
         expect(await store.identity(() => key(2))).toEqual(key(9, 'Fern'))
       })
 
       it('rejects a key that is not 32 bytes long and keeps the old key', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         await store.identity(() => key(1))
-        await expect(store.replaceIdentity({ secretKey: new Uint8Array(31), name: 'x' }, NO_PROMISES)).rejects.toBeInstanceOf(StoreError)
+        await expect(store.replaceIdentity({ secretKey: new Uint8Array(31), name: 'x' }, EMPTY_WATERMARK)).rejects.toBeInstanceOf(StoreError)
         expect(await store.identity(() => key(2))).toEqual(key(1))
       })
 
       it('keeps a sealed key across a restart, stays locked until it is unlocked, and never replaces it while locked', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
         await store.identity(() => key(1))
@@ -170,7 +170,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await expect(again.load()).rejects.toMatchObject(locked)
         await expect(again.castVote(row('notarise', 1), [])).rejects.toMatchObject(locked)
         await expect(again.protectKey(key(1), null)).rejects.toMatchObject(locked)
-        await expect(again.replaceIdentity(key(2), NO_PROMISES)).rejects.toMatchObject(locked)
+        await expect(again.replaceIdentity(key(2), EMPTY_WATERMARK)).rejects.toMatchObject(locked)
         again.unlock(sealedKey(3), key(3))
         await expect(again.identity(() => key(2))).rejects.toMatchObject(locked)
         again.unlock(sealedKey(1), key(1))
@@ -179,7 +179,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('changes and removes the passphrase, and ignores a wrong key or a malformed sealed key', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
         await expect(store.protectKey(key(2), sealedKey(2))).rejects.toMatchObject({ code: 'closed' })
@@ -194,27 +194,27 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('stores a replacement key already sealed, and accepts a new key after an erase', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
-        await store.replaceIdentity(key(9, 'Fern'), NO_PROMISES, sealedKey(9, 'Fern'))
+        await store.replaceIdentity(key(9, 'Fern'), EMPTY_WATERMARK, sealedKey(9, 'Fern'))
         expect(await store.identity(() => key(2))).toEqual(key(9, 'Fern'))
         const again = await reopen(database, store)
         expect(await again.sealedKey()).toEqual(sealedKey(9, 'Fern'))
         await again.erase()
         expect(await again.sealedKey()).toBeNull()
-        const made = await again.identity(
+        const created = await again.identity(
           () => key(4),
           () => sealedKey(4)
         )
-        expect(made).toEqual(key(4))
+        expect(created).toEqual(key(4))
         expect(await again.sealedKey()).toEqual(sealedKey(4))
       })
     })
 
     describe('init and load', () => {
       it('loads null from a new store, and the genesis after init', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         expect(await store.load()).toBeNull()
         await store.init(GENESIS)
@@ -223,7 +223,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('rejects a second, different genesis', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         await store.init(GENESIS)
         await store.init(GENESIS)
         await expect(store.init(Uint8Array.of(9))).rejects.toMatchObject({ code: 'damaged' })
@@ -231,7 +231,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('loads everything that was committed, in ascending order', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
         await store.commit(
@@ -250,7 +250,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('keeps the recovery checkpoint in the final pointer until a higher final pointer replaces it', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
         const anchored = { ...final(1), anchor: 'c0ffee' }
@@ -281,7 +281,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('is unaffected when a caller mutates bytes that it wrote or read', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         const mine = block(1)
         await store.commit(batch({ blocks: [mine] }))
         mine.bytes.fill(99)
@@ -294,7 +294,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
 
     describe('votes (R5, R6)', () => {
       it('accepts a repeated vote and records it only once', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         await store.init(GENESIS)
         expect(await store.castVote(row('notarise', 1), [block(1)])).toEqual({ ok: true })
         expect(await store.castVote(row('notarise', 1), [block(1)])).toEqual({ ok: true })
@@ -302,7 +302,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('stores the supporting certificate with an accepted finalise vote but not with a rejected one', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         const proof = (height: number) => ({ kind: 'notarise' as const, height, hash: hashOf(height), bytes: Uint8Array.of(height) })
         await store.castVote(row('notarise', 6, 1), [])
@@ -312,7 +312,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('stores the block with an accepted vote but not with a rejected one', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.castVote(row('finalise', 5), [block(5)])
         expect((await store.castVote(row('finalise', 5, 1), [block(5, 1)])).ok).toBe(false)
@@ -327,7 +327,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         ['a finalise vote after notarising another block', row('notarise', 4), row('finalise', 4, 1), 'notarised-another'],
         ['a second proposal on one parent', row('propose', 4), row('propose', 4, 1), 'proposed-another']
       ] as const)('rejects %s, even after a restart', async (_, first, second, code) => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         expect(await store.castVote(first, [])).toEqual({ ok: true })
         const again = await reopen(database, store)
@@ -335,7 +335,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('allows notarising two blocks at one height, and finalising a block that was the only one notarised', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         expect((await store.castVote(row('notarise', 4), [])).ok).toBe(true)
         expect((await store.castVote(row('notarise', 4, 1), [])).ok).toBe(true)
         expect((await store.castVote(row('notarise', 5), [])).ok).toBe(true)
@@ -343,7 +343,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('rejects votes at or below the final height and deletes their records', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
         for (const height of [7, 8, 9]) await store.castVote(row('notarise', height), [])
@@ -355,22 +355,22 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('keeps an abstention while it is binding, and rejects one that covers heights the key may have signed', async () => {
-        const rest = (from: number, until: number, serial: number): VoteRow => rowOfRest({ from, until }, serial, { epochLength: 2, lookahead: 2 })
-        const database = fresh()
+        const abstention = (from: number, until: number, serial: number): VoteRow => abstentionToRow({ from, until }, serial, { epochLength: 2, lookahead: 2 })
+        const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
-        expect(await store.castVote(rest(7, 7, 1), [])).toEqual({ ok: true })
+        expect(await store.castVote(abstention(7, 7, 1), [])).toEqual({ ok: true })
         await store.commit(batch({ final: final(8) }))
         const again = await reopen(database, store)
-        expect((await again.load())?.votes).toEqual([rest(7, 7, 1)])
-        expect(await again.castVote(rest(8, 8, 2), [])).toEqual({ ok: false, code: 'below-watermark', existing: null, closedUpTo: 8 })
-        expect(await again.castVote(rest(9, 9, 2), [])).toEqual({ ok: true })
+        expect((await again.load())?.votes).toEqual([abstention(7, 7, 1)])
+        expect(await again.castVote(abstention(8, 8, 2), [])).toEqual({ ok: false, code: 'below-watermark', existing: null, closedUpTo: 8 })
+        expect(await again.castVote(abstention(9, 9, 2), [])).toEqual({ ok: true })
         // Ending an abstention is always allowed.
-        expect(await again.castVote(rest(8, 0, 3), [])).toEqual({ ok: true })
+        expect(await again.castVote(abstention(8, 0, 3), [])).toEqual({ ok: true })
       })
 
       it('accepts exactly one of two concurrent conflicting votes', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         for (let height = 1; height <= 20; height++) {
           const outcomes = await Promise.all([store.castVote(row('finalise', height), []), store.castVote(row('finalise', height, 1), [])])
           expect(outcomes.filter(outcome => outcome.ok)).toHaveLength(1)
@@ -378,7 +378,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it.runIf(harness.handles === 'shared')('accepts exactly one of two conflicting votes from different handles on one database', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const [a, b] = [await open(database), await open(database)]
         for (let height = 1; height <= 20; height++) {
           const outcomes = await Promise.all([a.castVote(row('finalise', height), []), b.castVote(row('finalise', height, 1), [])])
@@ -387,9 +387,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it.runIf(harness.handles === 'exclusive')('denies a second handle on an open database', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         await open(database)
-        await expect(harness.open(database, marks.open)).rejects.toMatchObject({ code: 'denied' })
+        await expect(harness.open(database, watermarks.open)).rejects.toMatchObject({ code: 'denied' })
       })
     })
 
@@ -398,10 +398,10 @@ export function storeContract(name: string, harness: StoreHarness): void {
        * Sets up a key that has voted at heights 3 to 6, with a backup taken before the last two
        * votes.
        */
-      const withCopy = async (): Promise<{ database: string; restore: () => Promise<void> }> => {
-        const database = fresh()
+      const setUpWithBackup = async (): Promise<{ database: string; restore: () => Promise<void> }> => {
+        const database = newDatabaseName()
         const store = await open(database)
-        await store.identity(() => key(databases))
+        await store.identity(() => key(databaseCount))
         await store.init(GENESIS)
         for (const height of [3, 4]) await store.castVote(row('finalise', height), [block(height)])
         await store.close()
@@ -413,7 +413,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       }
 
       it('a database restored from an old backup reports this and only votes above the highest signed height', async () => {
-        const { database, restore } = await withCopy()
+        const { database, restore } = await setUpWithBackup()
         await restore()
         const store = await open(database)
         await store.load()
@@ -428,27 +428,27 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('a restored database rejects a conflicting vote even before load is called', async () => {
-        const { database, restore } = await withCopy()
+        const { database, restore } = await setUpWithBackup()
         await restore()
         expect(await (await open(database)).castVote(row('finalise', 6, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
       })
 
       it('an imported key is bound by its own watermark, and so is the previous key when it is imported again', async () => {
-        const { database } = await withCopy()
-        const owner = key(databases)
-        const other = await open(fresh())
+        const { database } = await setUpWithBackup()
+        const owner = key(databaseCount)
+        const other = await open(newDatabaseName())
         await other.identity(() => key(1, 'Newcomer'))
         await other.init(GENESIS)
         await other.castVote(row('notarise', 2), [])
-        await other.replaceIdentity(owner, NO_PROMISES)
+        await other.replaceIdentity(owner, EMPTY_WATERMARK)
         await expect(other.castVote(row('notarise', 9), [])).rejects.toMatchObject({ code: 'closed' })
-        const again = await reopen(`contract-${databases}`, other)
+        const again = await reopen(`contract-${databaseCount}`, other)
         expect((await again.load())?.votes).toEqual([])
-        expect(await again.promised()).toEqual({ height: 6, promises: 4 })
+        expect(await again.signingWatermark()).toEqual({ height: 6, promises: 4 })
         expect(await again.castVote(row('finalise', 6, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
         expect(await again.castVote(row('finalise', 7), [])).toEqual({ ok: true })
-        await again.replaceIdentity(key(1, 'Newcomer'), NO_PROMISES)
-        const back = await reopen(`contract-${databases}`, again)
+        await again.replaceIdentity(key(1, 'Newcomer'), EMPTY_WATERMARK)
+        const back = await reopen(`contract-${databaseCount}`, again)
         expect(await back.castVote(row('notarise', 2, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
         await back.close()
         // The first database has no record of the votes that the key cast in the second.
@@ -457,7 +457,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('an imported key does not vote at or below the watermark from its key file', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
         await store.init(GENESIS)
@@ -465,26 +465,26 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const again = await reopen(database, store)
         expect(await again.castVote(row('notarise', 40), [])).toMatchObject({ ok: false, code: 'below-watermark' })
         expect(await again.castVote(row('notarise', 41), [])).toEqual({ ok: true })
-        expect(await again.promised()).toEqual({ height: 41, promises: 91 })
+        expect(await again.signingWatermark()).toEqual({ height: 41, promises: 91 })
       })
 
       it('a vote fails if the watermark cannot be written, and can be retried later', async () => {
-        const store = await open(fresh())
-        await store.identity(() => key(databases))
+        const store = await open(newDatabaseName())
+        await store.identity(() => key(databaseCount))
         await store.init(GENESIS)
         await store.castVote(row('notarise', 1), [])
-        marks.refusal = new Error('no room')
+        watermarks.writeError = new Error('no room')
         await expect(store.castVote(row('notarise', 2), [])).rejects.toMatchObject({ code: 'unavailable' })
-        marks.refusal = null
+        watermarks.writeError = null
         expect(await store.castVote(row('notarise', 2, 1), [])).toEqual({ ok: true })
         expect(await store.castVote(row('notarise', 2), [])).toEqual({ ok: true })
-        expect(await store.promised()).toEqual({ height: 2, promises: 3 })
+        expect(await store.signingWatermark()).toEqual({ height: 2, promises: 3 })
       })
 
       it('a clean restart reports no findings, even with several votes at one height', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await open(database)
-        await store.identity(() => key(databases))
+        await store.identity(() => key(databaseCount))
         await store.init(GENESIS)
         await Promise.all([0, 1, 2].map(branch => store.castVote(row('notarise', 5, branch), [])))
         await store.commit(batch({ blocks: [block(5)], final: final(5) }))
@@ -495,24 +495,24 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('two databases that use one key concurrently accept at most one vote per height and report key-in-use', async () => {
-        const [first, second] = [fresh(), fresh()]
-        const owner = key(databases)
+        const [first, second] = [newDatabaseName(), newDatabaseName()]
+        const owner = key(databaseCount)
         const stores = [await open(first), await open(second)]
         for (const store of stores) {
           await store.identity(() => owner)
           await store.init(GENESIS)
         }
-        let silent = 0
+        let heightsWithoutVote = 0
         for (let height = 1; height <= 30; height++) {
           const votes = stores.map((store, i) => store.castVote(row('finalise', height, i), []).catch((error: unknown) => error))
           const outcomes = await Promise.all(votes)
           // Losing the race must not be reported as a storage error.
           for (const outcome of outcomes) expect(outcome).not.toBeInstanceOf(Error)
-          const promised = outcomes.filter(outcome => (outcome as { ok?: boolean }).ok === true)
-          expect(promised.length).toBeLessThanOrEqual(1)
-          if (promised.length === 0) silent++
+          const accepted = outcomes.filter(outcome => (outcome as { ok?: boolean }).ok === true)
+          expect(accepted.length).toBeLessThanOrEqual(1)
+          if (accepted.length === 0) heightsWithoutVote++
         }
-        expect(silent).toBeLessThan(30)
+        expect(heightsWithoutVote).toBeLessThan(30)
         expect(stores.flatMap(store => store.findings()).map(({ code }) => code)).toContain('key-in-use')
       })
 
@@ -525,47 +525,47 @@ export function storeContract(name: string, harness: StoreHarness): void {
           /** Number of microtasks to wait before casting the vote. */
           delayTicks: fc.nat(3)
         })
-        const step = fc.record({ casts: fc.array(cast, { minLength: 2, maxLength: 6 }), restarted: fc.constantFrom(null, null, null, 0, 1) })
+        const step = fc.record({ casts: fc.array(cast, { minLength: 2, maxLength: 6 }), recordRestart: fc.constantFrom(null, null, null, 0, 1) })
         await fc.assert(
           fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 12 }), async steps => {
-            const names = [fresh(), fresh()]
-            const owner = key(databases)
+            const names = [newDatabaseName(), newDatabaseName()]
+            const owner = key(databaseCount)
             const stores = [await open(names[0]!), await open(names[1]!)]
             for (const store of stores) {
               await store.identity(() => owner)
               await store.init(GENESIS)
             }
-            const counted: VoteRow[] = []
-            for (const [base, { casts, restarted }] of steps.entries()) {
-              const votes = casts.map(async ({ storeIndex: who, kind, heightOffset: ahead, branch, delayTicks: later }) => {
-                for (let i = 0; i < later; i++) await Promise.resolve()
-                const promise = row(kind, 1 + base + ahead, who * 2 + (kind === 'notarise' ? branch : 0))
-                const outcome = await stores[who]!.castVote(promise, []).catch(() => null)
-                if (outcome?.ok === true) counted.push(promise)
+            const signed: VoteRow[] = []
+            for (const [base, { casts, recordRestart }] of steps.entries()) {
+              const votes = casts.map(async ({ storeIndex, kind, heightOffset, branch, delayTicks }) => {
+                for (let i = 0; i < delayTicks; i++) await Promise.resolve()
+                const voteRow = row(kind, 1 + base + heightOffset, storeIndex * 2 + (kind === 'notarise' ? branch : 0))
+                const outcome = await stores[storeIndex]!.castVote(voteRow, []).catch(() => null)
+                if (outcome?.ok === true) signed.push(voteRow)
               })
               await Promise.all(votes)
-              if (restarted === null) continue
-              stores[restarted] = await reopen(names[restarted]!, stores[restarted]!)
+              if (recordRestart === null) continue
+              stores[recordRestart] = await reopen(names[recordRestart]!, stores[recordRestart]!)
               // After a restart a node re-signs its stored votes, because the originals may have
               // been lost.
-              counted.push(...((await stores[restarted].load())?.votes ?? []))
+              signed.push(...((await stores[recordRestart].load())?.votes ?? []))
             }
             for (const store of stores) await store.close()
-            expect(contradictions(counted)).toEqual([])
+            expect(conflictingPairs(signed)).toEqual([])
           }),
-          { numRuns: TWIN_RUNS }
+          { numRuns: SHARED_KEY_RUNS }
         )
       })
 
       it('survives an erase and still applies if the old key is imported again', async () => {
-        const { database } = await withCopy()
-        const owner = key(databases)
+        const { database } = await setUpWithBackup()
+        const owner = key(databaseCount)
         const store = await open(database)
         await store.erase()
         await store.identity(() => key(2))
         await store.init(GENESIS)
         expect(await store.castVote(row('finalise', 6, 1), [])).toEqual({ ok: true })
-        await store.replaceIdentity(owner, NO_PROMISES)
+        await store.replaceIdentity(owner, EMPTY_WATERMARK)
         expect(await (await reopen(database, store)).castVote(row('finalise', 6, 2), [])).toMatchObject({ code: 'below-watermark' })
       })
     })
@@ -575,7 +575,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       const roots = (...chunks: number[]): string[] => chunks.map(name => chunk(name).root).sort()
 
       it('shares chunks between snapshots, keeps the newest three and deletes unreferenced chunks in the same commit', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await withBlocks([1, 2, 3, 4, 5], database)
         await store.commit(batch({ final: final(5), snapshot: snapshot(1, [1, 2]) }))
         await store.commit(batch({ snapshot: snapshot(2, [2, 3], [3]) }))
@@ -584,7 +584,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.commit(batch({ snapshot: snapshot(4, [4, 5], [5]) }))
         const again = await reopen(database, store)
         expect(await names(again)).toEqual(roots(2, 3, 4, 5))
-        expect(await again.snapshots()).toEqual([snapshotAt(4, [4, 5]), snapshotAt(3, [2, 4]), snapshotAt(2, [2, 3])].slice(0, KEPT_SNAPSHOTS))
+        expect(await again.snapshots()).toEqual([snapshotAt(4, [4, 5]), snapshotAt(3, [2, 4]), snapshotAt(2, [2, 3])].slice(0, RETAINED_SNAPSHOTS))
         expect(await again.chunk(chunk(5).root)).toEqual(chunk(5).bytes)
         expect(await again.chunk(chunk(1).root)).toBeNull()
       })
@@ -592,14 +592,14 @@ export function storeContract(name: string, harness: StoreHarness): void {
       it('rejects the whole commit if a snapshot\'s chunk is missing', async () => {
         const store = await withBlocks([1])
         const before = await store.load()
-        const refused = store.commit(batch({ blocks: [block(2)], final: final(1), snapshot: snapshot(1, [1, 2], [1]) }))
-        await expect(refused).rejects.toMatchObject({ code: 'unavailable' })
+        const rejected = store.commit(batch({ blocks: [block(2)], final: final(1), snapshot: snapshot(1, [1, 2], [1]) }))
+        await expect(rejected).rejects.toMatchObject({ code: 'unavailable' })
         expect(await store.load()).toEqual(before)
         expect(await store.chunkRoots()).toEqual([])
       })
 
       it('keeps prefetched chunks across a restart and an unrelated snapshot, and deletes the unused ones when their snapshot is committed', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await withBlocks([1, 2, 3], database)
         await store.keepChunks([chunk(7), chunk(8)])
         const again = await reopen(database, store)
@@ -635,11 +635,11 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const before = await store.load()
         // The last certificate cannot be stored because `bytes` is a function. The earlier parts of
         // the batch must be rolled back.
-        const torn = { ...certificate('finalise', 2), bytes: (() => 0) as unknown as Uint8Array }
-        const refused = store.commit(
-          batch({ blocks: [block(2)], removeBlocks: [hashOf(1)], final: final(2), certificates: [certificate('notarise', 2), torn] })
+        const unwritable = { ...certificate('finalise', 2), bytes: (() => 0) as unknown as Uint8Array }
+        const rejected = store.commit(
+          batch({ blocks: [block(2)], removeBlocks: [hashOf(1)], final: final(2), certificates: [certificate('notarise', 2), unwritable] })
         )
-        await expect(refused).rejects.toBeInstanceOf(StoreError)
+        await expect(rejected).rejects.toBeInstanceOf(StoreError)
         expect(await store.load()).toEqual(before)
       })
 
@@ -695,10 +695,10 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.range(1, 0)).toEqual([])
       })
 
-      it('returns at most RANGE_MAX_BLOCKS blocks per call', async () => {
-        const store = await withBlocks(Array.from({ length: RANGE_MAX_BLOCKS + 3 }, (_, i) => i + 1))
-        await store.commit(batch({ final: final(RANGE_MAX_BLOCKS + 3) }))
-        expect(await store.range(1, 10_000)).toHaveLength(RANGE_MAX_BLOCKS)
+      it('returns at most MAX_READ_BLOCKS blocks per call', async () => {
+        const store = await withBlocks(Array.from({ length: MAX_READ_BLOCKS + 3 }, (_, i) => i + 1))
+        await store.commit(batch({ final: final(MAX_READ_BLOCKS + 3) }))
+        expect(await store.range(1, 10_000)).toHaveLength(MAX_READ_BLOCKS)
       })
 
       it('finds certificates by kind and height', async () => {
@@ -710,7 +710,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('finds final blocks by agent or meme, newest first, including after a restart and after pruning', async () => {
-        const database = fresh()
+        const database = newDatabaseName()
         const store = await withBlocks([1, 2, 3, 4, 5, 6, 7, 8], database)
         await store.commit(batch({ final: final(7), snapshot: snapshot(5) }))
         const again = await reopen(database, store)
@@ -740,7 +740,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('reports its usage', async () => {
-        const store = await open(fresh())
+        const store = await open(newDatabaseName())
         expect(await store.usage()).toMatchObject({ kind: harness.kind, blocks: 0, lowestBlock: 0 })
         await store.commit(batch({ blocks: [block(3), block(4)] }))
         expect(await store.usage()).toMatchObject({ kind: harness.kind, blocks: 2, lowestBlock: 3 })
@@ -748,9 +748,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     it('keeps the sealed key, the genesis and all vote records when the chain is discarded (R6)', async () => {
-      const database = fresh()
+      const database = newDatabaseName()
       // Use a unique key, because other tests have already voted with the common ones.
-      const [own, sealed] = [key(databases), sealedKey(databases)]
+      const [own, sealed] = [key(databaseCount), sealedKey(databaseCount)]
       const first = await open(database)
       await first.identity(
         () => own,
@@ -783,7 +783,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     it('is empty after an erase, including its key', async () => {
-      const database = fresh()
+      const database = newDatabaseName()
       const store = await open(database)
       await store.identity(() => key(1))
       await store.init(GENESIS)
@@ -799,7 +799,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     it('rejects calls with \'closed\' after close', async () => {
-      const store = await open(fresh())
+      const store = await open(newDatabaseName())
       await store.close()
       await store.close()
       for (const call of [() => store.load(), () => store.castVote(row('notarise', 1), []), () => store.commit(batch({})), () => store.usage()]) {
@@ -810,7 +810,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     it('matches the reference model over random histories with restarts', async () => {
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
-          const database = fresh()
+          const database = newDatabaseName()
           const model = new StoreModel()
           let store = await open(database)
           for (const next of steps) {
@@ -827,7 +827,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
 }
 
 /** Returns the pairs of rows that would prove equivocation if one key signed both (R5). */
-function contradictions(rows: readonly VoteRow[]): [VoteRow, VoteRow][] {
+function conflictingPairs(rows: readonly VoteRow[]): [VoteRow, VoteRow][] {
   return rows.flatMap((a, i) =>
     rows.slice(i + 1).flatMap((b): [VoteRow, VoteRow][] => {
       if (a.height !== b.height || a.hash === b.hash) return []
@@ -839,18 +839,18 @@ function contradictions(rows: readonly VoteRow[]): [VoteRow, VoteRow][] {
 }
 
 /** Watermark files held in memory. Like the real files, they are outside every database. */
-class TestMarks {
+class InMemoryWatermarks {
   /** If set, writes throw this error. */
-  refusal: Error | null = null
+  writeError: Error | null = null
   readonly #files = new Map<string, Uint8Array>()
 
-  readonly open: OpenMark = async (genesis, identity, writer) => {
+  readonly open: OpenWatermark = async (genesis, identity, writer) => {
     const name = `${genesis.join('.')} ${identity.secretKey.join('.')}`
-    return new MarkKeeper(
+    return new WatermarkStore(
       {
         read: async () => (this.#files.get(name) ?? new Uint8Array(0)).slice(),
         update: async change => {
-          if (this.refusal !== null) throw this.refusal
+          if (this.writeError !== null) throw this.writeError
           const before = this.#files.get(name) ?? new Uint8Array(0)
           const write = change(before)
           if (write === null) return
@@ -879,7 +879,7 @@ type Step =
   | { do: 'erase' }
   | { do: 'reopen' }
 
-type Stepped = Pick<
+type StoreOperations = Pick<
   NodeStore,
   | 'init'
   | 'castVote'
@@ -896,7 +896,7 @@ type Stepped = Pick<
   | 'snapshots'
 >
 
-async function perform(store: Stepped, step: Exclude<Step, { do: 'reopen' }>): Promise<unknown> {
+async function perform(store: StoreOperations, step: Exclude<Step, { do: 'reopen' }>): Promise<unknown> {
   switch (step.do) {
     case 'init':
       return store.init(GENESIS)
@@ -928,11 +928,11 @@ async function perform(store: Stepped, step: Exclude<Step, { do: 'reopen' }>): P
 }
 
 /** The set is small so that the snapshots in one history share chunks. */
-const CHUNK_NAMES = [1, 2, 3, 4]
+const CHUNK_IDS = [1, 2, 3, 4]
 const heights = fc.integer({ min: 1, max: 9 })
 const branches = fc.integer({ min: 0, max: 1 })
 const kinds = fc.constantFrom('notarise' as const, 'finalise' as const)
-const place = fc.tuple(heights, branches)
+const position = fc.tuple(heights, branches)
 
 const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 2, arbitrary: fc.constant({ do: 'init' as const }) },
@@ -947,19 +947,19 @@ const step: fc.Arbitrary<Step> = fc.oneof(
     arbitrary: fc
       .record({
         blocks: fc.array(
-          place.map(([h, b]) => block(h, b)),
+          position.map(([h, b]) => block(h, b)),
           { maxLength: 4 }
         ),
         certificates: fc.array(
-          fc.tuple(kinds, place).map(([kind, [h, b]]) => certificate(kind, h, b)),
+          fc.tuple(kinds, position).map(([kind, [h, b]]) => certificate(kind, h, b)),
           { maxLength: 4 }
         ),
         final: fc.option(
-          place.map(([h, b]) => final(h, b)),
+          position.map(([h, b]) => final(h, b)),
           { freq: 3 }
         ),
         snapshot: fc.option(
-          fc.tuple(heights, fc.subarray(CHUNK_NAMES)).map(([height, names]) => snapshot(height, names)),
+          fc.tuple(heights, fc.subarray(CHUNK_IDS)).map(([height, names]) => snapshot(height, names)),
           { freq: 2 }
         ),
         stateHeaders: fc.array(
@@ -968,7 +968,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
         ),
         pruneBelow: fc.oneof(fc.constant(0), heights),
         removeBlocks: fc.array(
-          place.map(([h, b]) => hashOf(h, b)),
+          position.map(([h, b]) => hashOf(h, b)),
           { maxLength: 2 }
         )
       })
@@ -989,7 +989,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       count: fc.integer({ min: 0, max: 4 })
     })
   },
-  { weight: 2, arbitrary: fc.subarray(CHUNK_NAMES).map(names => ({ do: 'keepChunks' as const, chunks: names.map(chunk) })) },
+  { weight: 2, arbitrary: fc.subarray(CHUNK_IDS).map(names => ({ do: 'keepChunks' as const, chunks: names.map(chunk) })) },
   { weight: 1, arbitrary: fc.constant({ do: 'forgetChain' as const }) },
   { weight: 1, arbitrary: fc.constant({ do: 'erase' as const }) },
   { weight: 1, arbitrary: fc.constant({ do: 'reopen' as const }) }

@@ -16,9 +16,9 @@ export class StoreModel {
   private genesis: Uint8Array | null = null
   private final: { height: number; hash: string } | null = null
   /** Newest first. */
-  private kept: StoredSnapshot[] = []
+  private retainedSnapshots: StoredSnapshot[] = []
   private chunks: StoredChunk[] = []
-  private ahead: string[] = []
+  private prefetchedRoots: string[] = []
   private headers: StoredStateHeader[] = []
   private blocks: StoredBlock[] = []
   private certificates: StoredCertificate[] = []
@@ -31,26 +31,26 @@ export class StoreModel {
 
   async load(): Promise<Stored | null> {
     if (this.genesis === null) return null
-    const snapshot = this.kept[0]
+    const snapshot = this.retainedSnapshots[0]
     const from = snapshot?.height ?? 0
     return {
       genesis: this.genesis,
       final: this.final ?? { height: 0, hash: '' },
       snapshot: snapshot ? { ...snapshot, chunks: new Map(snapshot.chunkRoots.map(root => [root, this.chunks.find(c => c.root === root)!.bytes])) } : null,
-      blocks: this.sorted().filter(b => b.height >= from),
+      blocks: this.sortedBlocks().filter(b => b.height >= from),
       certificates: this.certificates.filter(c => c.height >= from).sort(by(c => `${pad(c.height)} ${c.kind} ${c.hash}`)),
-      votes: this.inStoredOrder()
+      votes: this.sortedVotes()
     }
   }
 
   async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome> {
     if (row.height <= this.watermark) return { ok: false, code: 'below-watermark', existing: null, closedUpTo: this.watermark }
-    const rows = this.inStoredOrder().filter(old => old.height === row.height)
+    const rows = this.sortedVotes().filter(old => old.height === row.height)
     const same = rows.some(old => old.kind === row.kind && old.hash === row.hash && (row.kind !== 'propose' || old.parent === row.parent))
-    const refusal = same ? null : this.refusal(rows, row)
-    if (refusal) return refusal
+    const conflict = same ? null : this.findConflict(rows, row)
+    if (conflict) return conflict
     if (!rows.some(old => JSON.stringify(old) === JSON.stringify(row))) this.votes.push(row)
-    for (const block of blocks) this.keep(block)
+    for (const block of blocks) this.putBlock(block)
     return { ok: true }
   }
 
@@ -59,7 +59,7 @@ export class StoreModel {
       this.blocks = this.blocks.filter(b => b.hash !== hash)
       this.certificates = this.certificates.filter(c => c.hash !== hash)
     }
-    for (const block of batch.blocks) this.keep(block)
+    for (const block of batch.blocks) this.putBlock(block)
     for (const c of batch.certificates) {
       this.certificates = this.certificates.filter(old => old.kind !== c.kind || old.height !== c.height || old.hash !== c.hash).concat(c)
     }
@@ -67,26 +67,26 @@ export class StoreModel {
     for (const header of batch.stateHeaders) this.headers = this.headers.filter(h => h.height !== header.height).concat(header)
     this.headers.sort((a, b) => a.height - b.height)
     this.headers = this.headers.filter((h, i) => i === this.headers.length - 1 || this.headers.findIndex(other => other.epoch === h.epoch) === i)
-    if (batch.snapshot && batch.snapshot.snapshot.height > (this.kept[0]?.height ?? -1)) this.keepSnapshot(batch.snapshot)
+    if (batch.snapshot && batch.snapshot.snapshot.height > (this.retainedSnapshots[0]?.height ?? -1)) this.putSnapshot(batch.snapshot)
     this.watermark = Math.max(this.watermark, this.final?.height ?? 0)
     this.votes = this.votes.filter(row => row.height > this.watermark)
-    const floor = this.final && this.kept[0] ? Math.min(batch.pruneBelow, this.final.height, this.kept[0].height) : 0
-    const stays = ({ height }: { height: number }): boolean => height >= floor || this.kept.some(snapshot => snapshot.height === height)
-    this.blocks = this.blocks.filter(stays)
-    this.certificates = this.certificates.filter(stays)
+    const floor = this.final && this.retainedSnapshots[0] ? Math.min(batch.pruneBelow, this.final.height, this.retainedSnapshots[0].height) : 0
+    const isRetained = ({ height }: { height: number }): boolean => height >= floor || this.retainedSnapshots.some(snapshot => snapshot.height === height)
+    this.blocks = this.blocks.filter(isRetained)
+    this.certificates = this.certificates.filter(isRetained)
   }
 
-  private keepSnapshot({ snapshot, chunks }: NonNullable<CommitBatch['snapshot']>): void {
+  private putSnapshot({ snapshot, chunks }: NonNullable<CommitBatch['snapshot']>): void {
     for (const chunk of chunks) this.chunks = this.chunks.filter(c => c.root !== chunk.root).concat(chunk)
-    if (this.ahead.some(root => snapshot.chunkRoots.includes(root))) this.ahead = []
-    this.kept = [snapshot, ...this.kept].slice(0, 3)
-    this.chunks = this.chunks.filter(c => this.ahead.includes(c.root) || this.kept.some(s => s.chunkRoots.includes(c.root)))
+    if (this.prefetchedRoots.some(root => snapshot.chunkRoots.includes(root))) this.prefetchedRoots = []
+    this.retainedSnapshots = [snapshot, ...this.retainedSnapshots].slice(0, 3)
+    this.chunks = this.chunks.filter(c => this.prefetchedRoots.includes(c.root) || this.retainedSnapshots.some(s => s.chunkRoots.includes(c.root)))
   }
 
   async keepChunks(chunks: StoredChunk[]): Promise<void> {
-    const fresh = chunks.filter(chunk => !this.chunks.some(c => c.root === chunk.root))
-    this.chunks.push(...fresh)
-    this.ahead.push(...fresh.map(chunk => chunk.root))
+    const added = chunks.filter(chunk => !this.chunks.some(c => c.root === chunk.root))
+    this.chunks.push(...added)
+    this.prefetchedRoots.push(...added.map(chunk => chunk.root))
   }
 
   async chunkRoots(): Promise<string[]> {
@@ -94,7 +94,7 @@ export class StoreModel {
   }
 
   async snapshots(): Promise<StoredSnapshot[]> {
-    return this.kept
+    return this.retainedSnapshots
   }
 
   async stateHeaders(from: number, count: number): Promise<StoredStateHeader[]> {
@@ -102,7 +102,7 @@ export class StoreModel {
   }
 
   async blocksOf(subject: string, before: number, count: number): Promise<StoredBlock[]> {
-    return this.sorted()
+    return this.sortedBlocks()
       .reverse()
       .filter(b => b.height < before && b.height <= (this.final?.height ?? 0) && b.subjects.includes(subject))
       .slice(0, count)
@@ -113,7 +113,7 @@ export class StoreModel {
   }
 
   async range(from: number, count: number): Promise<StoredBlock[]> {
-    return this.sorted()
+    return this.sortedBlocks()
       .filter(b => b.height >= from && b.height <= (this.final?.height ?? 0))
       .slice(0, count)
   }
@@ -131,25 +131,25 @@ export class StoreModel {
     Object.assign(this, new StoreModel())
   }
 
-  private sorted(): StoredBlock[] {
+  private sortedBlocks(): StoredBlock[] {
     return [...this.blocks].sort(by(b => `${pad(b.height)} ${b.hash}`))
   }
 
-  private inStoredOrder(): VoteRow[] {
+  private sortedVotes(): VoteRow[] {
     return [...this.votes].sort(by(v => `${pad(v.height)} ${v.kind} ${v.hash} ${v.parent}`))
   }
 
-  private keep(block: StoredBlock): void {
+  private putBlock(block: StoredBlock): void {
     this.blocks = this.blocks.filter(b => b.hash !== block.hash).concat(block)
   }
 
-  private refusal(rows: VoteRow[], row: VoteRow): VoteOutcome | null {
-    const clash = (code: Exclude<VoteOutcome, { ok: true }>['code'], is: (old: VoteRow) => boolean): VoteOutcome | null => {
-      const existing = rows.find(is)
+  private findConflict(rows: VoteRow[], row: VoteRow): VoteOutcome | null {
+    const conflictWith = (code: Exclude<VoteOutcome, { ok: true }>['code'], matches: (old: VoteRow) => boolean): VoteOutcome | null => {
+      const existing = rows.find(matches)
       return existing ? { ok: false, code, existing } : null
     }
-    if (row.kind === 'propose') return clash('proposed-another', old => old.kind === 'propose' && old.parent === row.parent)
-    if (row.kind === 'notarise') return clash('already-finalised', old => old.kind === 'finalise')
-    return clash('already-finalised', old => old.kind === 'finalise') ?? clash('notarised-another', old => old.kind === 'notarise' && old.hash !== row.hash)
+    if (row.kind === 'propose') return conflictWith('proposed-another', old => old.kind === 'propose' && old.parent === row.parent)
+    if (row.kind === 'notarise') return conflictWith('already-finalised', old => old.kind === 'finalise')
+    return conflictWith('already-finalised', old => old.kind === 'finalise') ?? conflictWith('notarised-another', old => old.kind === 'notarise' && old.hash !== row.hash)
   }
 }

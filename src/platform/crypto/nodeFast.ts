@@ -23,15 +23,15 @@ const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex')
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex')
 
 /** Creates a fast verifier with its own bounded cache of key objects. */
-export function createNodeFast(): SyncFastVerifier {
+export function createNodeFastVerifier(): SyncFastVerifier {
   const keys = new GenerationMap<string, KeyObject>(MAX_KEY_OBJECTS)
 
   function keyObject(publicKey: Uint8Array): KeyObject {
-    const name = String.fromCharCode(...publicKey)
-    let key = keys.get(name)
+    const cacheKey = String.fromCharCode(...publicKey)
+    let key = keys.get(cacheKey)
     if (!key) {
       key = createPublicKey({ key: Buffer.concat([SPKI_PREFIX, publicKey]), format: 'der', type: 'spki' })
-      keys.set(name, key)
+      keys.set(cacheKey, key)
     }
     return key
   }

@@ -14,14 +14,14 @@ import { createAsyncVerifier, createSyncVerifier } from '../../core/crypto/verif
 import type { AsyncFastVerifier } from '../../core/crypto/verifier'
 import { isValidSignature } from '../../core/testing/edwards'
 import { ODD_SIGNATURES, SMALL_ENCODINGS } from '../../core/testing/oddSignatures'
-import { createNodeFast, nodeFastSign } from './nodeFast'
-import { createWebCryptoFast } from './webCryptoFast'
+import { createNodeFastVerifier, nodeFastSign } from './nodeFast'
+import { createWebCryptoFastVerifier } from './webCryptoFast'
 
-const nodeFast = createNodeFast()
+const nodeFast = createNodeFastVerifier()
 let webFast: AsyncFastVerifier
 
 beforeAll(async () => {
-  const fast = await createWebCryptoFast(globalThis.crypto.subtle)
+  const fast = await createWebCryptoFastVerifier(globalThis.crypto.subtle)
   if (!fast) throw new Error('this Node version has no Ed25519 in WebCrypto, so the verifiers cannot be compared')
   webFast = fast
 })
@@ -31,7 +31,7 @@ beforeAll(async () => {
  * signature.
  * @returns the results of the fast verifiers on their own
  */
-async function expectEverywhere(check: SignatureCheck, valid: boolean): Promise<{ node: boolean; web: boolean }> {
+async function expectAllVerifiersAgree(check: SignatureCheck, valid: boolean): Promise<{ node: boolean; web: boolean }> {
   const cache = () => new VerificationCache()
   const verdicts = {
     exact: isWellFormed(check) && verifyZip215(check),
@@ -51,9 +51,9 @@ describe('all verifiers agree with the validity rule on edge-case signatures', (
     await fc.assert(
       fc.asyncProperty(fc.gen(), async g => {
         const check = make(below => g(fc.nat, { max: below - 1 }))
-        const right = isValidSignature(check)
-        if (valid !== undefined) expect(right, 'the reference rule must agree with the fixture').toBe(valid)
-        await expectEverywhere(check, right)
+        const expected = isValidSignature(check)
+        if (valid !== undefined) expect(expected, 'the reference rule must agree with the fixture').toBe(valid)
+        await expectAllVerifiersAgree(check, expected)
       }),
       // Skip shrinking: a smaller counterexample is no clearer, and each run takes several
       // milliseconds.
@@ -65,16 +65,16 @@ describe('all verifiers agree with the validity rule on edge-case signatures', (
 describe('points of small order', () => {
   it('S = 0 is valid for all 196 pairs of small-order key and R, although the fast verifiers reject some', async () => {
     expect(SMALL_ENCODINGS).toHaveLength(14)
-    const refused = { node: 0, web: 0 }
+    const rejected = { node: 0, web: 0 }
     for (const publicKey of SMALL_ENCODINGS) {
       for (const r of SMALL_ENCODINGS) {
-        const fast = await expectEverywhere({ publicKey, message: utf8('any message'), signature: concat(r, new Uint8Array(32)) }, true)
-        if (!fast.node) refused.node++
-        if (!fast.web) refused.web++
+        const fast = await expectAllVerifiersAgree({ publicKey, message: utf8('any message'), signature: concat(r, new Uint8Array(32)) }, true)
+        if (!fast.node) rejected.node++
+        if (!fast.web) rejected.web++
       }
     }
-    expect(refused.node).toBeGreaterThan(0)
-    expect(refused.web).toBeGreaterThan(0)
+    expect(rejected.node).toBeGreaterThan(0)
+    expect(rejected.web).toBeGreaterThan(0)
   })
 
   it('cannot be registered as keys', () => {
@@ -88,7 +88,7 @@ describe('arbitrary input', () => {
       fc.oneof({ weight: 4, arbitrary: fc.uint8Array({ minLength: length, maxLength: length }) }, fc.uint8Array({ maxLength: 80 }))
     await fc.assert(
       fc.asyncProperty(any(32), any(64), fc.uint8Array({ maxLength: 20 }), async (publicKey, signature, message) => {
-        await expectEverywhere({ publicKey, signature, message }, false)
+        await expectAllVerifiersAgree({ publicKey, signature, message }, false)
       }),
       { numRuns: 200 }
     )
@@ -111,18 +111,18 @@ describe('fast verifiers', () => {
   it('accept ordinary signatures, so that only unusual ones take the slow path', async () => {
     const signer = createSigner(new Uint8Array(32).fill(3))
     const check = { publicKey: signer.publicKey, message: utf8('honest'), signature: signer.sign(utf8('honest')) }
-    expect(await expectEverywhere(check, true)).toEqual({ node: true, web: true })
+    expect(await expectAllVerifiersAgree(check, true)).toEqual({ node: true, web: true })
   })
 
   it('WebCrypto is not used if it is absent, lacks Ed25519 or fails the self-test', async () => {
     const real = globalThis.crypto.subtle
-    const but = (change: Partial<SubtleCrypto>) =>
+    const subtleWith = (change: Partial<SubtleCrypto>) =>
       ({ importKey: real.importKey.bind(real), verify: real.verify.bind(real), ...change }) as unknown as SubtleCrypto
-    expect(await createWebCryptoFast(undefined)).toBeNull()
-    expect(await createWebCryptoFast(but({ importKey: () => Promise.reject(new Error('NotSupportedError')) }))).toBeNull()
-    expect(await createWebCryptoFast(but({ verify: () => Promise.resolve(true) }))).toBeNull()
-    expect(await createWebCryptoFast(but({ verify: () => Promise.resolve(false) }))).toBeNull()
-    expect(await createWebCryptoFast(but({}))).not.toBeNull()
+    expect(await createWebCryptoFastVerifier(undefined)).toBeNull()
+    expect(await createWebCryptoFastVerifier(subtleWith({ importKey: () => Promise.reject(new Error('NotSupportedError')) }))).toBeNull()
+    expect(await createWebCryptoFastVerifier(subtleWith({ verify: () => Promise.resolve(true) }))).toBeNull()
+    expect(await createWebCryptoFastVerifier(subtleWith({ verify: () => Promise.resolve(false) }))).toBeNull()
+    expect(await createWebCryptoFastVerifier(subtleWith({}))).not.toBeNull()
   })
 
   it('WebCrypto imports each key once, even for concurrent checks or an invalid key', async () => {
@@ -135,7 +135,7 @@ describe('fast verifiers', () => {
       },
       verify: real.verify.bind(real)
     } as unknown as SubtleCrypto
-    const fast = (await createWebCryptoFast(counting)) as AsyncFastVerifier
+    const fast = (await createWebCryptoFastVerifier(counting)) as AsyncFastVerifier
     const afterProbe = imports
     const bad = { publicKey: new Uint8Array(31), message: utf8('m'), signature: new Uint8Array(64) }
     const good = { ...bad, publicKey: publicKeyOf(new Uint8Array(32)) }

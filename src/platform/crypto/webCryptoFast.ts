@@ -21,7 +21,7 @@ const ALGORITHM = 'Ed25519'
  * RFC 8032 §7.1, TEST 2. WebCrypto is used only if it accepts this vector and rejects it with one
  * bit flipped.
  */
-const PROBE = {
+const SELF_TEST_VECTOR = {
   publicKey: '3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c',
   message: '72',
   signature: '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00'
@@ -30,7 +30,7 @@ const PROBE = {
 /**
  * WebCrypto's types exclude shared memory. The cast is safe because our byte arrays never use it.
  */
-function source(bytes: Uint8Array): BufferSource {
+function asBufferSource(bytes: Uint8Array): BufferSource {
   return bytes as Uint8Array<ArrayBuffer>
 }
 
@@ -39,13 +39,13 @@ function source(bytes: Uint8Array): BufferSource {
  * @returns null if WebCrypto is missing or has no working Ed25519, in which case the caller uses
  *   only the exact check
  */
-export async function createWebCryptoFast(subtle: SubtleCrypto | undefined): Promise<AsyncFastVerifier | null> {
+export async function createWebCryptoFastVerifier(subtle: SubtleCrypto | undefined): Promise<AsyncFastVerifier | null> {
   if (!subtle) return null
-  const fast = fastVerifierOn(subtle)
-  return (await passesProbe(fast)) ? fast : null
+  const fast = createVerifier(subtle)
+  return (await passesSelfTest(fast)) ? fast : null
 }
 
-function fastVerifierOn(subtle: SubtleCrypto): AsyncFastVerifier {
+function createVerifier(subtle: SubtleCrypto): AsyncFastVerifier {
   const keys = new GenerationMap<string, Promise<CryptoKey>>(MAX_IMPORTED_KEYS)
 
   /**
@@ -53,11 +53,11 @@ function fastVerifierOn(subtle: SubtleCrypto): AsyncFastVerifier {
    * and an invalid key is not retried.
    */
   function importedKey(publicKey: Uint8Array): Promise<CryptoKey> {
-    const name = String.fromCharCode(...publicKey)
-    let key = keys.get(name)
+    const cacheKey = String.fromCharCode(...publicKey)
+    let key = keys.get(cacheKey)
     if (!key) {
-      key = subtle.importKey('raw', source(publicKey), ALGORITHM, false, ['verify'])
-      keys.set(name, key)
+      key = subtle.importKey('raw', asBufferSource(publicKey), ALGORITHM, false, ['verify'])
+      keys.set(cacheKey, key)
     }
     return key
   }
@@ -65,7 +65,7 @@ function fastVerifierOn(subtle: SubtleCrypto): AsyncFastVerifier {
   return {
     async verify({ publicKey, message, signature }) {
       try {
-        return await subtle.verify(ALGORITHM, await importedKey(publicKey), source(signature), source(message))
+        return await subtle.verify(ALGORITHM, await importedKey(publicKey), asBufferSource(signature), asBufferSource(message))
       } catch {
         // WebCrypto could not import the key or failed internally. Returning false defers to the
         // exact check.
@@ -75,12 +75,12 @@ function fastVerifierOn(subtle: SubtleCrypto): AsyncFastVerifier {
   }
 }
 
-async function passesProbe(fast: AsyncFastVerifier): Promise<boolean> {
-  const good: SignatureCheck = { publicKey: probeBytes('publicKey'), message: probeBytes('message'), signature: probeBytes('signature') }
+async function passesSelfTest(fast: AsyncFastVerifier): Promise<boolean> {
+  const good: SignatureCheck = { publicKey: selfTestBytes('publicKey'), message: selfTestBytes('message'), signature: selfTestBytes('signature') }
   const bad = { ...good, message: Uint8Array.of(0x73) }
   return (await fast.verify(good)) && !(await fast.verify(bad))
 }
 
-function probeBytes(field: keyof typeof PROBE): Uint8Array {
-  return fromHex(PROBE[field]) ?? new Uint8Array()
+function selfTestBytes(field: keyof typeof SELF_TEST_VECTOR): Uint8Array {
+  return fromHex(SELF_TEST_VECTOR[field]) ?? new Uint8Array()
 }

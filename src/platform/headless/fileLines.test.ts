@@ -3,7 +3,7 @@ import { closeSync, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync, 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { linesInFile } from './fileLines'
+import { readLines } from './fileLines'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-lines-'))
 const file = join(folder, 'lines')
@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 function read(text: string) {
   writeFileSync(file, text)
-  const lines = linesInFile(file)
+  const lines = readLines(file)
   const finished: string[] = []
   let next = lines.next()
   for (; next.done !== true; next = lines.next()) finished.push(next.value)
@@ -34,12 +34,12 @@ it('reads a file that is longer than the maximum string length', () => {
   for (let line = 1; line <= lines; line++) writeSync(handle, '\n', line * bytes - 1)
   closeSync(handle)
   let read = 0
-  for (const { length } of linesInFile(file)) read += length + 1
+  for (const { length } of readLines(file)) read += length + 1
   expect(read).toBe(lines * bytes)
 })
 
 it('rejects a file without line breaks before it exhausts memory', () => {
   writeFileSync(file, '')
   truncateSync(file, 2 ** 40)
-  expect(() => linesInFile(file).next()).toThrow('longer than 64 MiB')
+  expect(() => readLines(file).next()).toThrow('longer than 64 MiB')
 })

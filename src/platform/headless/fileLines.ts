@@ -18,23 +18,23 @@ const LINE_FEED = 10
  * @throws Error if a line is too long or the file cannot be read
  * @returns the text after the last line feed, which is empty unless the last line is incomplete
  */
-export function* linesInFile(path: string): Generator<string, string> {
+export function* readLines(path: string): Generator<string, string> {
   const file = openSync(path, 'r')
   try {
-    let begun: Buffer[] = []
+    let partialLine: Buffer[] = []
     let length = 0
     for (;;) {
       const chunk = Buffer.allocUnsafe(CHUNK_BYTES)
       const bytes = chunk.subarray(0, readSync(file, chunk))
-      if (bytes.length === 0) return Buffer.concat(begun).toString()
+      if (bytes.length === 0) return Buffer.concat(partialLine).toString()
       let from = 0
       for (let end = bytes.indexOf(LINE_FEED); end !== -1; end = bytes.indexOf(LINE_FEED, from)) {
-        yield Buffer.concat([...begun, bytes.subarray(from, end)]).toString()
-        begun = []
+        yield Buffer.concat([...partialLine, bytes.subarray(from, end)]).toString()
+        partialLine = []
         length = 0
         from = end + 1
       }
-      begun.push(bytes.subarray(from))
+      partialLine.push(bytes.subarray(from))
       length += bytes.length - from
       if (length > MAX_LINE_BYTES) throw new Error(`A line is longer than ${MAX_LINE_BYTES / 1024 / 1024} MiB. Check that this is the right file.`)
     }

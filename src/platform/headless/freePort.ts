@@ -4,7 +4,7 @@ import { createServer } from 'node:net'
  * Finds a loopback port that is currently free. libp2p can pick one itself, but only reveals it
  * once started, and the runtime starts the network later.
  */
-export async function freePort(): Promise<number> {
+export async function findFreePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer()
     server.once('error', reject)

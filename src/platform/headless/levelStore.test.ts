@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => rm(root, { recursive: true, force: true }))
 
 storeContract('LevelDB', {
-  open: (name, openMark) => openLevelStore(join(root, name), openMark),
+  open: (name, openWatermark) => openLevelStore(join(root, name), openWatermark),
   backup: async name => {
     await cp(join(root, name), join(root, `${name}.copy`), { recursive: true })
     return async () => {
@@ -29,7 +29,7 @@ storeContract('LevelDB', {
 })
 
 /** Commits one height after another and prints each height once its commit has resolved. */
-const WRITER = `
+const WRITER_SCRIPT = `
   import { openLevelStore } from '${new URL('levelStore.ts', import.meta.url).href}'
   const store = await openLevelStore(process.argv[1], null)
   await store.init(Uint8Array.of(1))
@@ -45,17 +45,17 @@ const WRITER = `
 describe('LevelStore', () => {
   it('keeps every acknowledged write and no partial write after kill -9', async () => {
     const directory = join(root, 'killed')
-    const writer = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', WRITER, directory], { stdio: ['ignore', 'pipe', 'inherit'] })
-    let promised = 0
+    const writer = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', WRITER_SCRIPT, directory], { stdio: ['ignore', 'pipe', 'inherit'] })
+    let committedHeight = 0
     for await (const line of createInterface({ input: writer.stdout })) {
-      promised = Number(line)
-      if (promised === 50) writer.kill('SIGKILL')
+      committedHeight = Number(line)
+      if (committedHeight === 50) writer.kill('SIGKILL')
     }
-    expect(promised).toBeGreaterThanOrEqual(50)
+    expect(committedHeight).toBeGreaterThanOrEqual(50)
     const store = await openLevelStore(directory, null)
     const stored = await store.load()
     const final = stored?.final.height ?? 0
-    expect(final).toBeGreaterThanOrEqual(promised)
+    expect(final).toBeGreaterThanOrEqual(committedHeight)
     expect(stored?.certificates.map(certificate => certificate.height)).toEqual(Array.from({ length: final }, (_, i) => i + 1))
     // The only extra data allowed is a vote for the next height and its block.
     const votes = stored?.votes ?? []

@@ -12,37 +12,37 @@ import { basename, join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { StoreError } from '../../node/ports'
 import type { NodeStore, StoreUsage } from '../../node/ports'
-import { answered, MediumStore, NO_NOTE } from '../../node/store/mediumStore'
-import type { OpenMark } from '../../node/store/promiseMark'
+import { runStep, BackendStore, NO_OWNER_RECORD } from '../../node/store/mediumStore'
+import type { OpenWatermark } from '../../node/store/promiseMark'
 import { Transaction } from '../../node/store/transaction'
-import type { Changes, Medium, Question, Removal, Step } from '../../node/store/transaction'
-import { freshWriter } from '../freshWriter'
-import { decodeBlock, decodeMeta, decodeRow, entriesOf, json, keysOf, listOf, parse, placeOf, plain, subjectsIn, under } from './levelRows'
+import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '../../node/store/transaction'
+import { newWriterId } from '../freshWriter'
+import { decodeBlock, decodeMeta, decodeRow, entriesOf, encodeJson, keysOf, keyRangeOf, decodeJson, parseHeightKey, toPlainBytes, decodeSubjects, prefixRange } from './levelRows'
 import { Mutex } from './mutex'
 
 /** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
 const FORMAT_VERSION = 2
 
 /** First letters of the keys that hold chain data, which can be fetched again from peers. */
-const CHAIN = 'abcefhkntu'.split('')
+const CHAIN_KEY_PREFIXES = 'abcefhkntu'.split('')
 
 /** Stores the number of blocks, because counting their keys gets slower as the chain grows. */
-const BLOCK_COUNT = 'm/blocks'
+const BLOCK_COUNT_KEY = 'm/blocks'
 /**
  * The `m/` keys that describe the chain. All other `m/` keys are kept when the chain is discarded.
  */
-const OF_CHAIN = ['m/final', BLOCK_COUNT]
+const CHAIN_META_KEYS = ['m/final', BLOCK_COUNT_KEY]
 
 /** Number of keys read per call when counting blocks. Larger batches would only waste memory. */
-const KEYS_AT_ONCE = 1000
+const KEY_BATCH_SIZE = 1000
 
 /** Returns the directory in which a replacement database is built. */
-const successorOf = (directory: string): string => `${directory}-new`
+const replacementPathOf = (directory: string): string => `${directory}-new`
 
 type Level = ClassicLevel<string, Uint8Array>
 type Operation = { type: 'put'; key: string; value: Uint8Array } | { type: 'del'; key: string }
 
-const levelAt = (directory: string): Level => new ClassicLevel<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' })
+const createLevel = (directory: string): Level => new ClassicLevel<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' })
 const put = (key: string, value: Uint8Array): Operation => ({ type: 'put', key, value })
 const del = (key: string): Operation => ({ type: 'del', key })
 
@@ -53,23 +53,23 @@ const del = (key: string): Operation => ({ type: 'del', key })
  * @throws StoreError 'denied' (in use by another process, or no permission), 'damaged', 'full' or
  *   'unavailable' (written by a newer server)
  */
-export async function openLevelStore(directory: string, openMark: OpenMark | null): Promise<NodeStore> {
+export async function openLevelStore(directory: string, openWatermark: OpenWatermark | null): Promise<NodeStore> {
   // Recover from a crash between the two renames in `moveAside`. The replacement is complete and
   // holds the key.
-  if (!existsSync(directory) && existsSync(successorOf(directory))) await rename(successorOf(directory), directory)
-  const medium = new LevelMedium(directory)
-  await medium.open()
-  return new MediumStore(medium, { openMark, maker: NO_NOTE })
+  if (!existsSync(directory) && existsSync(replacementPathOf(directory))) await rename(replacementPathOf(directory), directory)
+  const backend = new LevelBackend(directory)
+  await backend.open()
+  return new BackendStore(backend, { openWatermark, ownerRecord: NO_OWNER_RECORD })
 }
 
-class LevelMedium implements Medium {
-  readonly freshWriter = freshWriter
+class LevelBackend implements StorageBackend {
+  readonly newWriterId = newWriterId
   private db: Level
   private blockCount = 0
   private readonly mutex = new Mutex()
 
   constructor(private readonly directory: string) {
-    this.db = levelAt(directory)
+    this.db = createLevel(directory)
   }
 
   async open(): Promise<void> {
@@ -84,7 +84,7 @@ class LevelMedium implements Medium {
       this.blockCount = await this.countBlocks()
       // Delete an unfinished replacement. Otherwise it would be adopted if an operator later moved
       // this directory away.
-      await rm(successorOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
+      await rm(replacementPathOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
     } catch (error) {
       await this.db.close().catch(() => undefined)
       throw toStoreError(error, this.directory)
@@ -97,72 +97,72 @@ class LevelMedium implements Medium {
    * and the count starts at the number of stored votes.
    */
   private async migrate(): Promise<void> {
-    const kept = await this.db.get('m/version')
-    const version = kept === undefined ? 1 : Number(parse(kept))
+    const stored = await this.db.get('m/version')
+    const version = stored === undefined ? 1 : Number(decodeJson(stored))
     if (version === FORMAT_VERSION) return
     if (version !== 1)
       throw new StoreError('unavailable', `${this.directory} was written by a newer version of the server. Use that version, or choose another directory with --data.`)
-    const votes = await this.db.keys(under('v/')).all()
-    const snapshots = await this.db.keys(under('s/')).all()
-    await this.batch([...snapshots.map(del), put('m/promises', json(votes.length)), put('m/version', json(FORMAT_VERSION))])
+    const votes = await this.db.keys(prefixRange('v/')).all()
+    const snapshots = await this.db.keys(prefixRange('s/')).all()
+    await this.batch([...snapshots.map(del), put('m/promises', encodeJson(votes.length)), put('m/version', encodeJson(FORMAT_VERSION))])
   }
 
   read<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
-    return this.alone(() => answered(step(new Transaction()), question => this.answer(question)))
+    return this.runExclusive(() => runStep(step(new Transaction()), query => this.runQuery(query)))
   }
 
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
-    return this.alone(async () => {
+    return this.runExclusive(async () => {
       const changes = new Transaction()
-      const result = await answered(step(changes), question => this.answer(question))
+      const result = await runStep(step(changes), query => this.runQuery(query))
       await this.apply(changes)
       return result
     })
   }
 
-  private async answer(question: Question): Promise<unknown[]> {
-    if ('roots' in question) return (await this.db.keys(under(question.roots === 'chunks' ? 'k/' : 'a/')).all()).map(key => key.slice(2))
-    if ('range' in question) return this.rowsIn(question)
-    const { get, keys } = question
-    if (get === 'blocks') return this.blocks(keys)
+  private async runQuery(query: StoreQuery): Promise<unknown[]> {
+    if ('roots' in query) return (await this.db.keys(prefixRange(query.roots === 'chunks' ? 'k/' : 'a/')).all()).map(key => key.slice(2))
+    if ('range' in query) return this.readRange(query)
+    const { get, keys } = query
+    if (get === 'blocks') return this.readBlocks(keys)
     const values = await this.db.getMany(keys.map(key => `${get === 'meta' ? 'm' : 'k'}/${key}`))
-    return values.map((value, i) => value && (get === 'meta' ? decodeMeta(keys[i]!, value) : { root: keys[i], bytes: plain(value) }))
+    return values.map((value, i) => value && (get === 'meta' ? decodeMeta(keys[i]!, value) : { root: keys[i], bytes: toPlainBytes(value) }))
   }
 
-  private async rowsIn(question: Extract<Question, { range: unknown }>): Promise<unknown[]> {
-    const { range, of, limit, newestFirst } = question
-    const listed = await this.db.iterator({ ...listOf(question), limit, reverse: newestFirst }).all()
-    if (range === 'blocks') return this.blocks(listed.map(([key]) => lastOf(key)))
+  private async readRange(query: Extract<StoreQuery, { range: unknown }>): Promise<unknown[]> {
+    const { range, of, limit, newestFirst } = query
+    const listed = await this.db.iterator({ ...keyRangeOf(query), limit, reverse: newestFirst }).all()
+    if (range === 'blocks') return this.readBlocks(listed.map(([key]) => lastKeySegment(key)))
     if (of === undefined) return listed.map(([key, value]) => decodeRow(range, key, value))
-    const own = listed.map(([key]) => `e/${lastOf(key)}`)
-    return (await this.db.getMany(own)).map((value, i) => value && decodeRow(range, own[i]!, value))
+    const headerKeys = listed.map(([key]) => `e/${lastKeySegment(key)}`)
+    return (await this.db.getMany(headerKeys)).map((value, i) => value && decodeRow(range, headerKeys[i]!, value))
   }
 
-  private async blocks(hashes: readonly string[]): Promise<unknown[]> {
-    const [values, subjects] = await Promise.all(['b', 'u'].map(letter => this.db.getMany(hashes.map(hash => `${letter}/${hash}`))))
+  private async readBlocks(hashes: readonly string[]): Promise<unknown[]> {
+    const [values, subjects] = await Promise.all(['b', 'u'].map(prefix => this.db.getMany(hashes.map(hash => `${prefix}/${hash}`))))
     return hashes.map((hash, i) => values![i] && decodeBlock(hash, values![i], subjects![i]))
   }
 
   private async apply({ removals, additions }: Changes): Promise<void> {
-    const gone = (await Promise.all(removals.map(async removal => ('row' in removal ? keysOf(removal) : this.keysWithin(removal))))).flat()
+    const removedKeys = (await Promise.all(removals.map(async removal => ('row' in removal ? keysOf(removal) : this.keysInRange(removal))))).flat()
     const entries = additions.flatMap(entriesOf)
-    const more = await this.growth(
-      gone,
+    const countDelta = await this.blockCountDelta(
+      removedKeys,
       entries.map(([key]) => key)
     )
-    const count = more === 0 ? [] : [put(BLOCK_COUNT, json(this.blockCount + more))]
-    await this.batch([...gone.map(del), ...entries.map(([key, value]) => put(key, value)), ...count])
-    this.blockCount += more
+    const count = countDelta === 0 ? [] : [put(BLOCK_COUNT_KEY, encodeJson(this.blockCount + countDelta))]
+    await this.batch([...removedKeys.map(del), ...entries.map(([key, value]) => put(key, value)), ...count])
+    this.blockCount += countDelta
   }
 
   /**
    * Returns the change in the number of blocks. Blocks that already exist must not be counted
    * twice: a vote writes its block, and the following commit writes it again.
    */
-  private async growth(gone: readonly string[], added: readonly string[]): Promise<number> {
+  private async blockCountDelta(removedKeys: readonly string[], added: readonly string[]): Promise<number> {
     const isBlock = (key: string): boolean => key.startsWith('h/')
     const after = new Set(added.filter(isBlock))
-    const touched = [...new Set([...gone.filter(isBlock), ...after])]
+    const touched = [...new Set([...removedKeys.filter(isBlock), ...after])]
     if (touched.length === 0) return 0
     return after.size - (await this.db.getMany(touched)).filter(value => value !== undefined).length
   }
@@ -172,24 +172,24 @@ class LevelMedium implements Medium {
    * from an earlier release or one whose chain was discarded.
    */
   private async countBlocks(): Promise<number> {
-    const kept = await this.db.get(BLOCK_COUNT)
-    if (kept !== undefined) return Number(parse(kept))
-    const keys = this.db.keys(listOf({ range: 'blocks' }))
+    const stored = await this.db.get(BLOCK_COUNT_KEY)
+    if (stored !== undefined) return Number(decodeJson(stored))
+    const keys = this.db.keys(keyRangeOf({ range: 'blocks' }))
     try {
       let count = 0
-      for (let read = await keys.nextv(KEYS_AT_ONCE); read.length > 0; read = await keys.nextv(KEYS_AT_ONCE)) count += read.length
+      for (let read = await keys.nextv(KEY_BATCH_SIZE); read.length > 0; read = await keys.nextv(KEY_BATCH_SIZE)) count += read.length
       return count
     } finally {
       await keys.close()
     }
   }
 
-  private async keysWithin({ table, from, to }: Exclude<Removal, { row: unknown }>): Promise<string[]> {
-    const listed = await this.db.keys(listOf({ range: table, from, to })).all()
+  private async keysInRange({ table, from, to }: Exclude<Removal, { row: unknown }>): Promise<string[]> {
+    const listed = await this.db.keys(keyRangeOf({ range: table, from, to })).all()
     if (table !== 'blocks') return listed
-    const places = listed.map(placeOf)
-    const subjects = await this.db.getMany(places.map(({ hash }) => `u/${hash}`))
-    return places.flatMap((place, i) => keysOf({ table, row: { ...place, subjects: subjectsIn(subjects[i]) } }))
+    const positions = listed.map(parseHeightKey)
+    const subjects = await this.db.getMany(positions.map(({ hash }) => `u/${hash}`))
+    return positions.flatMap((position, i) => keysOf({ table, row: { ...position, subjects: decodeSubjects(subjects[i]) } }))
   }
 
   private batch(operations: Operation[]): Promise<void> {
@@ -197,9 +197,9 @@ class LevelMedium implements Medium {
   }
 
   usage(): Promise<StoreUsage> {
-    return this.alone(async () => {
-      const [lowest] = await this.db.keys({ ...listOf({ range: 'blocks' }), limit: 1 }).all()
-      const lowestBlock = lowest === undefined ? 0 : placeOf(lowest).height
+    return this.runExclusive(async () => {
+      const [lowest] = await this.db.keys({ ...keyRangeOf({ range: 'blocks' }), limit: 1 }).all()
+      const lowestBlock = lowest === undefined ? 0 : parseHeightKey(lowest).height
       return { kind: 'disk', ...(await diskUsage(this.directory)), persisted: true, blocks: this.blockCount, lowestBlock }
     })
   }
@@ -209,13 +209,13 @@ class LevelMedium implements Medium {
    * is moved aside intact and the data to keep is copied to a new one.
    */
   forgetChain(): Promise<void> {
-    return this.alone(async () => {
-      if (await this.putAside()) return
+    return this.runExclusive(async () => {
+      if (await this.moveAside()) return
       // Delete the final pointer first. If the rest is only partly deleted, the next start discards
       // the chain again.
-      await this.batch(OF_CHAIN.map(del))
+      await this.batch(CHAIN_META_KEYS.map(del))
       this.blockCount = 0
-      for (const letter of CHAIN) await this.db.clear(under(`${letter}/`))
+      for (const prefix of CHAIN_KEY_PREFIXES) await this.db.clear(prefixRange(`${prefix}/`))
     })
   }
 
@@ -225,22 +225,22 @@ class LevelMedium implements Medium {
    * @returns false, with nothing changed, if the parent directory is not writable or is on another
    *   file system
    */
-  private async putAside(): Promise<boolean> {
-    const next = successorOf(this.directory)
-    let made: Level | null = null
+  private async moveAside(): Promise<boolean> {
+    const next = replacementPathOf(this.directory)
+    let replacement: Level | null = null
     let aside: string
     try {
-      const kept: Operation[] = []
+      const stored: Operation[] = []
       for (const kind of ['m', 'v'])
-        for (const [key, value] of await this.db.iterator(under(`${kind}/`)).all()) if (!OF_CHAIN.includes(key)) kept.push(put(key, value))
+        for (const [key, value] of await this.db.iterator(prefixRange(`${kind}/`)).all()) if (!CHAIN_META_KEYS.includes(key)) stored.push(put(key, value))
       await rm(next, { recursive: true, force: true })
       await mkdir(next, { mode: 0o700 })
-      made = levelAt(next)
-      await made.batch(kept, { sync: true })
-      await made.close()
+      replacement = createLevel(next)
+      await replacement.batch(stored, { sync: true })
+      await replacement.close()
       aside = await mkdtemp(`${this.directory}-damaged-`)
     } catch {
-      await made?.close().catch(() => undefined)
+      await replacement?.close().catch(() => undefined)
       await rm(next, { recursive: true, force: true }).catch(() => undefined)
       return false
     }
@@ -259,16 +259,16 @@ class LevelMedium implements Medium {
       await rm(aside, { recursive: true, force: true })
       return false
     } finally {
-      this.db = levelAt(this.directory)
+      this.db = createLevel(this.directory)
       await this.db.open()
     }
   }
 
   erase(): Promise<void> {
-    return this.alone(async () => {
+    return this.runExclusive(async () => {
       await this.db.close()
       await ClassicLevel.destroy(this.directory)
-      this.db = levelAt(this.directory)
+      this.db = createLevel(this.directory)
       await this.db.open()
       await this.migrate()
       this.blockCount = 0
@@ -277,10 +277,10 @@ class LevelMedium implements Medium {
 
   /** Waits for queued writes to finish before closing. */
   async close(): Promise<void> {
-    await this.alone(() => this.db.close()).catch(() => undefined)
+    await this.runExclusive(() => this.db.close()).catch(() => undefined)
   }
 
-  private alone<T>(work: () => Promise<T>): Promise<T> {
+  private runExclusive<T>(work: () => Promise<T>): Promise<T> {
     return this.mutex.run(
       async () => {
         if (this.db.status !== 'open') throw new StoreError('closed', 'The store was closed.')
@@ -296,7 +296,7 @@ class LevelMedium implements Medium {
 }
 
 /** Returns the part of a key after the last slash, which is a hash or a height. */
-const lastOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
+const lastKeySegment = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 
 async function diskUsage(directory: string): Promise<{ usedBytes: number | null; quotaBytes: number | null }> {
   try {
@@ -311,8 +311,8 @@ async function diskUsage(directory: string): Promise<{ usedBytes: number | null;
       )
     )
     const usedBytes = sizes.reduce((sum, size) => sum + size, 0)
-    const disk = await statfs(directory)
-    return { usedBytes, quotaBytes: usedBytes + disk.bavail * disk.bsize }
+    const fileSystem = await statfs(directory)
+    return { usedBytes, quotaBytes: usedBytes + fileSystem.bavail * fileSystem.bsize }
   } catch {
     return { usedBytes: null, quotaBytes: null }
   }

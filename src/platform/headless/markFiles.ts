@@ -7,8 +7,8 @@ import type { FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { StoreError } from '../../node/ports'
 import type { Identity } from '../../node/ports'
-import { MarkKeeper } from '../../node/store/promiseMark'
-import type { MarkMedium, OpenMark } from '../../node/store/promiseMark'
+import { WatermarkStore } from '../../node/store/promiseMark'
+import type { WatermarkFile, OpenWatermark } from '../../node/store/promiseMark'
 
 /** A watermark file holds two records in two disk sectors. Any further bytes are ignored. */
 const FILE_BYTES = 1024
@@ -17,12 +17,12 @@ const FILE_BYTES = 1024
  * @param fileNameOf returns the name of the watermark file, which must be unique per key and
  *   network
  */
-export function marksInFolder(folder: string, nameOf: (genesis: Uint8Array, identity: Identity) => string): OpenMark {
+export function watermarksInFolder(folder: string, fileNameOf: (genesis: Uint8Array, identity: Identity) => string): OpenWatermark {
   return async (genesis, identity, writer) => {
-    const path = join(folder, nameOf(genesis, identity))
+    const path = join(folder, fileNameOf(genesis, identity))
     try {
       await mkdir(folder, { recursive: true, mode: 0o700 })
-      return new MarkKeeper(new MarkFile(await openWhole(path)), writer)
+      return new WatermarkStore(new DiskWatermarkFile(await openOrCreate(path)), writer)
     } catch (error) {
       throw new StoreError(
         'denied',
@@ -36,7 +36,7 @@ export function marksInFolder(folder: string, nameOf: (genesis: Uint8Array, iden
  * Opens the file, creating it if necessary. After creating it, syncs the folder so that the
  * directory entry survives a crash.
  */
-async function openWhole(path: string): Promise<FileHandle> {
+async function openOrCreate(path: string): Promise<FileHandle> {
   try {
     return await open(path, 'r+')
   } catch (error) {
@@ -56,21 +56,21 @@ async function openWhole(path: string): Promise<FileHandle> {
  * Errors with which Windows and some network file systems reject syncing a folder. There the
  * directory entry is only as durable as the system makes it.
  */
-const CANNOT_SYNC = ['EPERM', 'EINVAL', 'EBADF', 'EISDIR']
+const SYNC_UNSUPPORTED_CODES = ['EPERM', 'EINVAL', 'EBADF', 'EISDIR']
 
 async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r')
   try {
     await folder.sync()
   } catch (error) {
-    if (!CANNOT_SYNC.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+    if (!SYNC_UNSUPPORTED_CODES.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
   } finally {
     await folder.close()
   }
 }
 
 /** Needs no lock, because only the process that holds the database accesses its watermarks. */
-class MarkFile implements MarkMedium {
+class DiskWatermarkFile implements WatermarkFile {
   constructor(private readonly file: FileHandle) {}
 
   async read(): Promise<Uint8Array> {
@@ -79,7 +79,7 @@ class MarkFile implements MarkMedium {
     return bytes.subarray(0, bytesRead)
   }
 
-  async update(change: Parameters<MarkMedium['update']>[0]): Promise<void> {
+  async update(change: Parameters<WatermarkFile['update']>[0]): Promise<void> {
     const write = change(await this.read())
     if (write === null) return
     await this.file.write(write.bytes, 0, write.bytes.length, write.at)

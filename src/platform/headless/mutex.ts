@@ -15,8 +15,8 @@ export class Mutex {
    * @param createOverloadError creates the error to reject with if MAX_WAITING tasks are already
    *   queued
    */
-  run<T>(work: () => Promise<T>, refuse: () => Error): Promise<T> {
-    if (this.waiting >= MAX_WAITING) return Promise.reject(refuse())
+  run<T>(work: () => Promise<T>, createOverloadError: () => Error): Promise<T> {
+    if (this.waiting >= MAX_WAITING) return Promise.reject(createOverloadError())
     this.waiting++
     const result = this.tail.then(work).finally(() => {
       this.waiting--

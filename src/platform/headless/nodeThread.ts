@@ -9,7 +9,7 @@ import type { Thread, ThreadEvents } from '../../core/crypto/computeThread'
  * @param entry the thread's entry module
  * @returns a function that starts the thread
  */
-export function nodeThread(entry: URL): (events: ThreadEvents) => Thread {
+export function workerThreadStarter(entry: URL): (events: ThreadEvents) => Thread {
   return events => {
     const worker = new Worker(entry)
     // An idle thread must not keep the process alive.

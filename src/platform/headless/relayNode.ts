@@ -8,8 +8,8 @@ import { createNode } from '../libp2p/createNode'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkKeeper'
 import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_RESERVATIONS } from '../libp2p/limits'
-import { throughRelays } from '../libp2p/tabNode'
-import { freePort } from './freePort'
+import { createRelayClient } from '../libp2p/tabNode'
+import { findFreePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
 
 /**
@@ -59,15 +59,15 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
   // libp2p adds one listener per relayed stream for the end of its reservation, and Node warns of a
   // leak above ten listeners.
   setMaxListeners(MAX_RELAYED_STREAMS)
-  const listenPort = init.listenPort === 0 ? await freePort() : init.listenPort
+  const listenPort = init.listenPort === 0 ? await findFreePort() : init.listenPort
   const { relays = [] } = init
-  const others = relays.length === 0 ? null : throughRelays()
+  const relayClient = relays.length === 0 ? null : createRelayClient()
   const parts = await createNode({
     secretKey: init.secretKey,
     networkId: init.networkId,
     listen: [`/ip4/${LOOPBACK}/tcp/${listenPort}/ws`],
     announce: init.announce,
-    transports: [webSockets(), ...(others === null ? [] : [others.transport])],
+    transports: [webSockets(), ...(relayClient === null ? [] : [relayClient.transport])],
     gater: {},
     connectionManager: {
       maxConnections: MAX_RELAY_CONNECTIONS,
@@ -87,7 +87,7 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
   const network = new Libp2pNetwork(parts, {
     networkId: init.networkId,
     relays,
-    reservations: { reserve: async relay => others?.reserve(relay) },
+    reservations: { reserve: async relay => relayClient?.reserve(relay) },
     webrtc: false,
     directory: true,
     isLocal: connection => isLocal(connection, init),

@@ -12,18 +12,18 @@ export class Backoff {
   ) {}
 
   /** Whether the operation may be tried again. */
-  ready(now: number): boolean {
+  isReady(now: number): boolean {
     return now >= this.#notBefore
   }
 
   /** Adds up to 25 % of random jitter, so that nodes that failed together do not retry together. */
-  failed(now: number): void {
+  recordFailure(now: number): void {
     const wait = Math.min(this.maxMs, this.minMs * 2 ** this.#failures)
     this.#failures++
     this.#notBefore = now + wait * (1 + Math.random() / 4)
   }
 
-  succeeded(): void {
+  recordSuccess(): void {
     this.#failures = 0
     this.#notBefore = 0
   }

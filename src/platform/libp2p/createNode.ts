@@ -8,11 +8,11 @@ import { ping } from '@libp2p/ping'
 import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import type { Libp2pOptions } from 'libp2p'
-import { gossipsubOf } from './gossip'
+import { createGossipsub } from './gossip'
 import { GossipGate } from './gossipGate'
 import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
-import { wholeSends } from './wholeSends'
+import { withContiguousSends } from './wholeSends'
 
 /** The services that the adapter accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
@@ -42,7 +42,7 @@ export interface NodeInit {
 }
 
 /** Every Quorumble node uses its agent's Ed25519 key as its libp2p identity. */
-const isForeign = (peer: { type: string }): boolean => peer.type !== 'Ed25519'
+const isNotEd25519 = (peer: { type: string }): boolean => peer.type !== 'Ed25519'
 
 /**
  * Creates a libp2p node with the configuration that tabs and servers share.
@@ -51,16 +51,16 @@ const isForeign = (peer: { type: string }): boolean => peer.type !== 'Ed25519'
 export async function createNode(init: NodeInit): Promise<NodeParts> {
   const gate = new GossipGate()
   const penalties = new Penalties()
-  const pubsub = gossipsubOf(init.networkId, peer => penalties.score(peer, Date.now()))
+  const pubsub = createGossipsub(init.networkId, peer => penalties.score(peer, Date.now()))
   const libp2p = await createLibp2p({
     privateKey: await generateKeyPairFromSeed('Ed25519', init.secretKey),
     start: false,
     addresses: { listen: init.listen, announce: init.announce },
     transports: init.transports,
-    connectionEncrypters: [wholeSends(noise())],
+    connectionEncrypters: [withContiguousSends(noise())],
     streamMuxers: [yamux()],
     // A peer whose id contains no Ed25519 key could claim to be any agent (see node/peerIds.ts).
-    connectionGater: { ...init.gater, denyInboundEncryptedConnection: isForeign, denyOutboundEncryptedConnection: isForeign },
+    connectionGater: { ...init.gater, denyInboundEncryptedConnection: isNotEd25519, denyOutboundEncryptedConnection: isNotEd25519 },
     // Automatic reconnection is off, because `RelayManager` and `LinkManager` decide what to
     // redial.
     // There are no resolvers, because a peer that advertises `/dnsaddr/…` could make the browser
@@ -76,7 +76,7 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     },
     // libp2p's monitor would ping every link at every interval. `LivenessMonitor` pings less often.
     connectionMonitor: { enabled: false },
-    services: { ...init.services, identify: identify({ runOnConnectionOpen: true }), ping: ping({ runOnLimitedConnection: true }), pubsub: gate.guard(pubsub) }
+    services: { ...init.services, identify: identify({ runOnConnectionOpen: true }), ping: ping({ runOnLimitedConnection: true }), pubsub: gate.wrapFactory(pubsub) }
   })
   return { libp2p: libp2p as unknown as Libp2p<NodeServices>, gate, penalties }
 }

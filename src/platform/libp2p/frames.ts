@@ -37,9 +37,9 @@ export async function* readFrames(stream: Stream, maxBodyBytes: number): AsyncGe
       if (size < HEADER_BYTES + length) break
       const all = chunks.length === 1 ? chunks[0]! : concat(chunks, size)
       yield { kind: all[0]!, body: all.slice(HEADER_BYTES, HEADER_BYTES + length) }
-      const rest = all.subarray(HEADER_BYTES + length)
-      chunks = rest.length > 0 ? [rest] : []
-      size = rest.length
+      const remainder = all.subarray(HEADER_BYTES + length)
+      chunks = remainder.length > 0 ? [remainder] : []
+      size = remainder.length
     }
   }
 }
@@ -52,7 +52,7 @@ export async function writeFrame(stream: Stream, kind: number, body: Uint8Array,
   bytes.set(body, HEADER_BYTES)
   for (let offset = 0; offset < bytes.length; offset += SEND_CHUNK_BYTES) {
     signal.throwIfAborted()
-    if (!stream.send(bytes.subarray(offset, offset + SEND_CHUNK_BYTES))) await drained(stream, signal)
+    if (!stream.send(bytes.subarray(offset, offset + SEND_CHUNK_BYTES))) await waitForDrain(stream, signal)
   }
 }
 
@@ -61,7 +61,7 @@ export async function writeFrame(stream: Stream, kind: number, body: Uint8Array,
  * waits only the first time and resolves immediately afterwards. Rejects if the stream closes or
  * `signal` aborts.
  */
-async function drained(stream: Stream, signal: AbortSignal): Promise<void> {
+async function waitForDrain(stream: Stream, signal: AbortSignal): Promise<void> {
   const settled = new AbortController()
   try {
     await new Promise<void>((resolve, reject) => {

@@ -1,6 +1,6 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import { concat } from '../../core/bytes'
-import { GATHER_MS } from './limits'
+import { GOSSIP_BATCH_MS } from './limits'
 
 /**
  * Batches gossip writes. Forwarded messages wait briefly and are then sent to each peer in a single
@@ -10,14 +10,14 @@ import { GATHER_MS } from './limits'
  * acknowledged and wakes the receiver. Batching is invisible to the receiver, because a stream is a
  * sequence of bytes.
  */
-export class Gathering {
+export class GossipBatcher {
   /** The flush function of each stream that has buffered data. */
-  readonly #waiting = new Set<() => void>()
+  readonly #pendingFlushes = new Set<() => void>()
   #timer: ReturnType<typeof setTimeout> | undefined
 
   /** Returns a view of the connection whose new streams batch their writes. */
-  over(connection: Connection): Connection {
-    const newStream: Connection['newStream'] = async (...wanted) => this.#gather(await connection.newStream(...wanted))
+  wrap(connection: Connection): Connection {
+    const newStream: Connection['newStream'] = async (...args) => this.#batchWrites(await connection.newStream(...args))
     return Object.create(connection, { newStream: { value: newStream } }) as Connection
   }
 
@@ -25,28 +25,28 @@ export class Gathering {
    * Flushes all streams right after the current task, so that the writes still being made in this
    * task are included.
    */
-  hurry(): void {
-    if (this.#waiting.size > 0) this.#leaveIn(0)
+  flushSoon(): void {
+    if (this.#pendingFlushes.size > 0) this.#scheduleFlush(0)
   }
 
-  #leaveIn(ms: number): void {
+  #scheduleFlush(ms: number): void {
     clearTimeout(this.#timer)
     this.#timer = setTimeout(() => {
       this.#timer = undefined
-      for (const leave of this.#waiting) leave()
+      for (const flush of this.#pendingFlushes) flush()
     }, ms)
   }
 
-  #gather(stream: Stream): Stream {
+  #batchWrites(stream: Stream): Stream {
     const send = stream.send.bind(stream)
     const close = stream.close.bind(stream)
-    let pieces: Uint8Array[] = []
-    const leave = (): void => {
-      if (!this.#waiting.delete(leave)) return
-      const whole = concat(...pieces)
-      pieces = []
+    let chunks: Uint8Array[] = []
+    const flush = (): void => {
+      if (!this.#pendingFlushes.delete(flush)) return
+      const batch = concat(...chunks)
+      chunks = []
       try {
-        send(whole)
+        send(batch)
       } catch {
         // The stream has closed in the meantime and reports that through its own events.
       }
@@ -54,13 +54,13 @@ export class Gathering {
     stream.send = data => {
       // Let the original `send` throw its usual error for a closed stream.
       if (stream.writeStatus !== 'writable') return send(data)
-      pieces.push(data.subarray())
-      this.#waiting.add(leave)
-      if (this.#timer === undefined) this.#leaveIn(GATHER_MS)
+      chunks.push(data.subarray())
+      this.#pendingFlushes.add(flush)
+      if (this.#timer === undefined) this.#scheduleFlush(GOSSIP_BATCH_MS)
       return true
     }
     stream.close = options => {
-      leave()
+      flush()
       return close(options)
     }
     return stream

@@ -35,7 +35,7 @@ const MESH_DEGREE = 3
 /**
  * Smallest message for which this node sends IDONTWANT, which asks peers not to send a duplicate.
  */
-const MIN_DECLINED_BYTES = 65_536
+const MIN_IDONTWANT_BYTES = 65_536
 
 /** Decay factor per heartbeat (1 s). A counter of 10 falls to almost zero within a minute. */
 const COUNTER_DECAY = 0.9
@@ -71,7 +71,7 @@ const TOPIC_SCORE = {
  * Returns the gossipsub factory for one network.
  * @param penalty returns a peer's application-specific score, which is at most 0
  */
-export function gossipsubOf(networkId: string, penalty: (peerId: string) => number): ReturnType<typeof gossipsub> {
+export function createGossipsub(networkId: string, penalty: (peerId: string) => number): ReturnType<typeof gossipsub> {
   const topics = TOPICS.map(topic => topicName(networkId, topic))
   return gossipsub({
     // The consensus protocol signs its own payloads, so signing each gossip envelope as well would
@@ -89,7 +89,7 @@ export function gossipsubOf(networkId: string, penalty: (peerId: string) => numb
     Dscore: 2,
     Dout: 1,
     // For smaller messages, an IDONTWANT costs as much as the duplicate that it prevents.
-    idontwantMinDataSize: MIN_DECLINED_BYTES,
+    idontwantMinDataSize: MIN_IDONTWANT_BYTES,
     emitSelf: false,
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,

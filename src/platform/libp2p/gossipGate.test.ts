@@ -6,7 +6,7 @@ import { GossipGate } from './gossipGate'
 type Registrar = GossipSubComponents['registrar']
 
 /** A fake gossipsub that opens its streams sequentially, as the real one does. */
-function slowGossip() {
+function sequentialGossip() {
   const attached: string[] = []
   let queue = Promise.resolve()
   const create = ({ registrar }: GossipSubComponents): GossipSub => {
@@ -29,8 +29,8 @@ const connectionTo = (peer: string, newStream: () => Promise<Stream>): Connectio
 
 it('attaches gossip to other peers while one peer is unresponsive', async () => {
   const gate = new GossipGate()
-  const { attached, create } = slowGossip()
-  gate.guard(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
+  const { attached, create } = sequentialGossip()
+  gate.wrapFactory(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
   void gate.attach(connectionTo('asleep', () => new Promise(() => undefined)))
   await gate.attach(connectionTo('awake', async () => opened()))
   await vi.waitFor(() => expect(attached).toEqual(['awake']))
@@ -38,8 +38,8 @@ it('attaches gossip to other peers while one peer is unresponsive', async () => 
 
 it('does not give gossipsub a stream that has already closed', async () => {
   const gate = new GossipGate()
-  const { attached, create } = slowGossip()
-  gate.guard(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
+  const { attached, create } = sequentialGossip()
+  gate.wrapFactory(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
   const ending = opened()
   await Promise.all([
     gate.attach(connectionTo('first', async () => opened())),

@@ -1,6 +1,6 @@
 import type { Connection, Stream, Topology } from '@libp2p/interface'
 import type { GossipSub, GossipSubComponents } from '@libp2p/gossipsub'
-import { Gathering } from './gathering'
+import { GossipBatcher } from './gathering'
 import { GOSSIP_ATTACH_INTERVAL_MS } from './limits'
 
 type Registrar = GossipSubComponents['registrar']
@@ -19,16 +19,16 @@ export class GossipGate {
   readonly #blocked = new Set<string>()
   /** Connections on which a stream is being opened. */
   readonly #opening = new WeakSet<Connection>()
-  readonly #gathering = new Gathering()
+  readonly #batcher = new GossipBatcher()
   #topology: Topology | null = null
   #protocols: string[] = []
   /** Called when a peer has opened its gossip stream, so that this node can open its own. */
   onStream = (): void => undefined
 
   /** Wraps the gossipsub factory so that gossipsub uses the gate's registrar. */
-  guard(create: (components: GossipSubComponents) => GossipSub): (components: GossipSubComponents) => GossipSub {
+  wrapFactory(create: (components: GossipSubComponents) => GossipSub): (components: GossipSubComponents) => GossipSub {
     return components => {
-      const gossip = create(Object.create(components, { registrar: { value: this.#guardRegistrar(components.registrar) } }) as GossipSubComponents)
+      const gossip = create(Object.create(components, { registrar: { value: this.#wrapRegistrar(components.registrar) } }) as GossipSubComponents)
       this.#protocols = gossip.protocols
       return gossip
     }
@@ -38,8 +38,8 @@ export class GossipGate {
    * Sends a message that this node has just published without the batching delay, along with all
    * buffered gossip.
    */
-  hurry(): void {
-    this.#gathering.hurry()
+  flushSoon(): void {
+    this.#batcher.flushSoon()
   }
 
   /** Opens a gossip stream on the connection and passes it to gossipsub. */
@@ -47,25 +47,25 @@ export class GossipGate {
     const peer = connection.remotePeer.toString()
     if (this.#blocked.has(peer) || this.#opening.has(connection)) return
     this.#opening.add(connection)
-    const stream = await this.#gathering
-      .over(connection)
+    const stream = await this.#batcher
+      .wrap(connection)
       .newStream(this.#protocols, { runOnLimitedConnection: true })
       .catch(() => null)
     this.#opening.delete(connection)
     if (stream === null) return
-    const unused = (): void => stream.abort(new Error('gossip does not need this stream'))
-    if (this.#blocked.has(peer)) return unused()
+    const abortUnused = (): void => stream.abort(new Error('gossip does not need this stream'))
+    if (this.#blocked.has(peer)) return abortUnused()
     let isTaken = false
-    const give = async (): Promise<Stream> => {
+    const takeStream = async (): Promise<Stream> => {
       isTaken = true
       // Gossipsub detects a closed stream only through an event. It would keep an already closed
       // stream indefinitely and accept no other for this peer.
       if (stream.status !== 'open') throw new Error('the stream closed before gossip could use it')
       return stream
     }
-    await this.#topology?.onConnect?.(connection.remotePeer, withNewStream(connection, give))
+    await this.#topology?.onConnect?.(connection.remotePeer, withNewStream(connection, takeStream))
     // Gossipsub does not take the stream if it has obtained another one in the meantime.
-    setTimeout(() => isTaken || unused(), GOSSIP_ATTACH_INTERVAL_MS)
+    setTimeout(() => isTaken || abortUnused(), GOSSIP_ATTACH_INTERVAL_MS)
   }
 
   /**
@@ -87,13 +87,13 @@ export class GossipGate {
     }
   }
 
-  #guardRegistrar(registrar: Registrar): Registrar {
+  #wrapRegistrar(registrar: Registrar): Registrar {
     const handle: Registrar['handle'] = (protocol, handler, options) =>
       registrar.handle(
         protocol,
         (stream, connection) => {
           if (this.#blocked.has(connection.remotePeer.toString())) return stream.abort(new Error('gossip with this peer is blocked'))
-          const handled = handler(stream, withNewStream(connection, OPENED_ELSEWHERE))
+          const handled = handler(stream, withNewStream(connection, rejectNewStream))
           this.onStream()
           return handled
         },
@@ -108,7 +108,7 @@ export class GossipGate {
 }
 
 /** Stops gossipsub from opening a stream itself. Gossipsub logs the error and continues. */
-const OPENED_ELSEWHERE = () => Promise.reject(new Error('gossip streams are opened by GossipGate'))
+const rejectNewStream = () => Promise.reject(new Error('gossip streams are opened by GossipGate'))
 
 /** Returns a view of the connection with `newStream` replaced. */
 const withNewStream = (connection: Connection, newStream: Connection['newStream']): Connection =>

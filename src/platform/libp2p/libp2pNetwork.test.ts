@@ -4,14 +4,14 @@ import type { Network, NetworkHandlers, Topic } from '../../node/ports'
 import { networkContract } from '../contract/networkContract'
 import { createRelayNetwork } from '../headless/relayNode'
 import type { RelayNode } from '../headless/relayNode'
-import { GATHER_MS, MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits'
+import { GOSSIP_BATCH_MS, MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits'
 import { createTabNetwork } from './tabNode'
 
 const NETWORK_ID = 'contract'
 const noRtc = () => ({ dataPath: 'none' as const, peerConnectionsMade: 0 })
-const randomSeed = () => crypto.getRandomValues(new Uint8Array(32))
-const createRelay = (listenPort = 0, secretKey = randomSeed()) => createRelayNetwork({ secretKey, networkId: NETWORK_ID, listenPort, announce: [] })
-const createTab = (relays: string[]): Promise<Network> => createTabNetwork({ secretKey: randomSeed(), networkId: NETWORK_ID, relays, webrtc: null, rtc: noRtc })
+const randomSecretKey = () => crypto.getRandomValues(new Uint8Array(32))
+const createRelay = (listenPort = 0, secretKey = randomSecretKey()) => createRelayNetwork({ secretKey, networkId: NETWORK_ID, listenPort, announce: [] })
+const createTab = (relays: string[]): Promise<Network> => createTabNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, relays, webrtc: null, rtc: noRtc })
 
 /**
  * Runs the contract on one relay, which is itself a peer, and on tabs without WebRTC. The tabs
@@ -68,7 +68,7 @@ describe('Libp2pNetwork', () => {
   })
 
   it('reconnects to a restarted relay and to the peers behind it', async () => {
-    const secretKey = randomSeed()
+    const secretKey = randomSecretKey()
     const first = await createRelay(0, secretKey)
     await first.network.start(accepting)
     const [a, b] = [await start(await createTab([first.localAddress])), await start(await createTab([first.localAddress]))]
@@ -88,54 +88,54 @@ describe('Libp2pNetwork', () => {
     })
     const [greedy, modest] = [await start(await createTab([relay.localAddress])), await start(await createTab([relay.localAddress]))]
     await Promise.all([linked(greedy, relay.network), linked(modest, relay.network)])
-    const held = Array.from({ length: MAX_INBOUND_REQUESTS_PER_PEER }, () => greedy.request(relay.network.peerId, Uint8Array.of(1), 15_000))
+    const pending = Array.from({ length: MAX_INBOUND_REQUESTS_PER_PEER }, () => greedy.request(relay.network.peerId, Uint8Array.of(1), 15_000))
     await vi.waitFor(() => expect(release).toHaveLength(MAX_INBOUND_REQUESTS_PER_PEER), eventually)
     await expect(greedy.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({ code: 'refused' })
     expect(await modest.request(relay.network.peerId, Uint8Array.of(2), 5_000)).toEqual(Uint8Array.of(2))
     for (const answer of release) answer()
-    expect(await Promise.all(held)).toHaveLength(MAX_INBOUND_REQUESTS_PER_PEER)
+    expect(await Promise.all(pending)).toHaveLength(MAX_INBOUND_REQUESTS_PER_PEER)
     expect(await greedy.request(relay.network.peerId, Uint8Array.of(2), 5_000)).toEqual(Uint8Array.of(2))
   })
 
   it('ignores gossip and requests from a repeatedly penalised peer', async () => {
-    const heard: string[] = []
-    const relay = await startRelay({ onGossip: async (from, _topic, bytes) => (heard.push(`${from} ${bytes.join()}`), 'accept') })
-    const liar = await start(await createTab([relay.localAddress]))
-    await linked(liar, relay.network)
+    const received: string[] = []
+    const relay = await startRelay({ onGossip: async (from, _topic, bytes) => (received.push(`${from} ${bytes.join()}`), 'accept') })
+    const adversary = await start(await createTab([relay.localAddress]))
+    await linked(adversary, relay.network)
     await vi.waitFor(() => {
-      void liar.publish('tx', Uint8Array.of(1))
-      expect(heard).toContain(`${liar.peerId} 1`)
+      void adversary.publish('tx', Uint8Array.of(1))
+      expect(received).toContain(`${adversary.peerId} 1`)
     }, eventually)
-    for (let count = 0; count < 12; count++) relay.network.penalise(liar.peerId, 'a bad signature')
-    await expect(liar.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({ code: 'refused' })
+    for (let count = 0; count < 12; count++) relay.network.penalise(adversary.peerId, 'a bad signature')
+    await expect(adversary.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({ code: 'refused' })
     // Gossipsub reads scores once per heartbeat. After that, the peer's messages no longer reach
     // the node.
     await vi.waitFor(
       async () => {
-        const before = heard.length
-        void liar.publish('tx', Uint8Array.of(2))
-        await liar.request(relay.network.peerId, Uint8Array.of(1), 300).catch(() => undefined)
-        expect(heard.length).toBe(before)
+        const before = received.length
+        void adversary.publish('tx', Uint8Array.of(2))
+        await adversary.request(relay.network.peerId, Uint8Array.of(1), 300).catch(() => undefined)
+        expect(received.length).toBe(before)
       },
       { ...eventually, interval: 200 }
     )
   })
 
   it('sends one WebSocket message per published message', async () => {
-    let heard = 0
-    const relay = await startRelay({ onGossip: async () => (heard++, 'accept') })
+    let received = 0
+    const relay = await startRelay({ onGossip: async () => (received++, 'accept') })
     const tab = await start(await createTab([relay.localAddress]))
     await linked(tab, relay.network)
     await vi.waitFor(() => {
       void tab.publish('tx', Uint8Array.of(1))
-      expect(heard).toBeGreaterThan(0)
+      expect(received).toBeGreaterThan(0)
     }, eventually)
     const sent = vi.spyOn(WebSocket.prototype, 'send')
     const count = 100
     for (let message = 0; message < count; message++) {
-      const before = heard
+      const before = received
       await tab.publish('tx', Uint8Array.of(2))
-      await vi.waitFor(() => expect(heard).toBeGreaterThan(before), { ...eventually, interval: 1 })
+      await vi.waitFor(() => expect(received).toBeGreaterThan(before), { ...eventually, interval: 1 })
     }
     // Only the dialling socket has a URL. The relay answers each message with a yamux window
     // update.
@@ -150,36 +150,36 @@ describe('Libp2pNetwork', () => {
    * Counts the copies that tabs and servers send of each message published by the first of three
    * tabs. A copy from tab to tab counts twice, because it passes through the relay.
    */
-  const copiesSaid = async (topic: Topic, relays: readonly RelayNode[]) => {
-    const heard: Set<number>[] = [new Set(), new Set(), new Set()]
+  const countCopiesSent = async (topic: Topic, relays: readonly RelayNode[]) => {
+    const received: Set<number>[] = [new Set(), new Set(), new Set()]
     const addresses = relays.map(({ localAddress }) => localAddress)
-    const join = async (words: Set<number>) => start(await createTab(addresses), { onGossip: async (_from, _topic, [word]) => (words.add(word!), 'accept') })
-    const tabs = await Promise.all(heard.map(join))
+    const join = async (ids: Set<number>) => start(await createTab(addresses), { onGossip: async (_from, _topic, [id]) => (ids.add(id!), 'accept') })
+    const tabs = await Promise.all(received.map(join))
     await vi.waitFor(() => expect(tabs.map(tab => tab.links().length)).toEqual(tabs.map(() => tabs.length - 1 + relays.length)), eventually)
     // Wait until every tab has joined the meshes of the others.
     await new Promise(resolve => setTimeout(resolve, 2_500))
     const sent = vi.spyOn(WebSocket.prototype, 'send')
     const [messages, size] = [20, 20_000]
-    for (let word = 1; word <= messages; word++) {
-      await tabs[0]!.publish(topic, new Uint8Array(size).fill(word))
-      await vi.waitFor(() => expect(heard.slice(1).every(words => words.has(word))).toBe(true), { ...eventually, interval: 1 })
+    for (let id = 1; id <= messages; id++) {
+      await tabs[0]!.publish(topic, new Uint8Array(size).fill(id))
+      await vi.waitFor(() => expect(received.slice(1).every(ids => ids.has(id))).toBe(true), { ...eventually, interval: 1 })
     }
-    await new Promise(resolve => setTimeout(resolve, 2 * GATHER_MS))
+    await new Promise(resolve => setTimeout(resolve, 2 * GOSSIP_BATCH_MS))
     const bytes = sent.mock.calls.reduce((sum, [data]) => sum + (data as Uint8Array).byteLength, 0)
     sent.mockRestore()
     return Math.round(bytes / messages / size)
   }
 
   it('leaves forwarding votes to the server when all tabs are linked to each other', async () => {
-    expect(await copiesSaid('vote', [await startRelay()]), 'five copies for the author’s sends and two for the server’s').toBe(7)
+    expect(await countCopiesSent('vote', [await startRelay()]), 'five copies for the author’s sends and two for the server’s').toBe(7)
   })
 
   it('forwards votes when there are two servers, which may not be connected', async () => {
-    expect(await copiesSaid('vote', [await startRelay(), await startRelay()])).toBeGreaterThan(10)
+    expect(await countCopiesSent('vote', [await startRelay(), await startRelay()])).toBeGreaterThan(10)
   })
 
   it('forwards messages that their author may never resend', async () => {
-    expect(await copiesSaid('rest', [await startRelay()])).toBeGreaterThan(7)
+    expect(await countCopiesSent('rest', [await startRelay()])).toBeGreaterThan(7)
   })
 
   it('rejects a message above the size limit', async () => {
@@ -189,7 +189,7 @@ describe('Libp2pNetwork', () => {
 
   it('isolates networks that share a relay', async () => {
     const relay = await startRelay()
-    const stranger = await createTabNetwork({ secretKey: randomSeed(), networkId: 'another', relays: [relay.localAddress], webrtc: null, rtc: noRtc })
+    const stranger = await createTabNetwork({ secretKey: randomSecretKey(), networkId: 'another', relays: [relay.localAddress], webrtc: null, rtc: noRtc })
     const onGossip = vi.fn(async () => 'accept' as const)
     await start(stranger, { onGossip })
     const [a, b] = [await start(await createTab([relay.localAddress])), await start(await createTab([relay.localAddress]))]

@@ -8,13 +8,13 @@ import type { NodeParts } from './createNode'
 import { SCORE_THRESHOLDS } from './gossip'
 import { hasGossipStream } from './gossipGate'
 import { GOSSIP_ATTACH_INTERVAL_MS, GOSSIP_TOPICS_WAIT_MS, GOSSIP_UPGRADE_WAIT_MS, MAX_GOSSIP_BYTES, TARGET_LINKS, UPKEEP_INTERVAL_MS } from './limits'
-import { byPreference, LinkKeeper, transportOf } from './linkKeeper'
+import { byPreference, LinkManager, transportOf } from './linkKeeper'
 import { PeerDirectory } from './peerExchange'
 import { requestProtocol, topicName } from './protocols'
-import { Pulse } from './pulse'
+import { LivenessMonitor } from './pulse'
 import type { Reservations } from './relayKeeper'
-import { RelayKeeper } from './relayKeeper'
-import { Requests } from './requests'
+import { RelayManager } from './relayKeeper'
+import { RequestProtocol } from './requests'
 
 /**
  * Length of the unique prefix of each published message, made of a random part per node and a
@@ -33,7 +33,7 @@ const VERDICTS: Record<Verdict, TopicValidatorResult> = {
  * Topics whose messages are resent or can be requested if a peer misses them. Goodbyes and
  * transactions are excluded, because their sender may leave right after sending them.
  */
-const MADE_GOOD: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
+const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
 
 export interface Libp2pNetworkInit {
   networkId: string
@@ -58,11 +58,11 @@ export class Libp2pNetwork implements Network {
   readonly peerId: PeerId
   readonly #parts: NodeParts
   readonly #init: Libp2pNetworkInit
-  readonly #requests: Requests
-  readonly #relays: RelayKeeper
-  readonly #links: LinkKeeper
+  readonly #requests: RequestProtocol
+  readonly #relays: RelayManager
+  readonly #links: LinkManager
   readonly #directory = new PeerDirectory()
-  readonly #pulse: Pulse
+  readonly #liveness: LivenessMonitor
   readonly #stopped = new AbortController()
   /**
    * Connected peers that support this network's request protocol. Only their connections count as
@@ -78,19 +78,19 @@ export class Libp2pNetwork implements Network {
    * forward recoverable topics, because peers receive them from the author and the server forwards
    * any that they missed.
    */
-  #isHeardByAll = false
+  #isFullMesh = false
   #handlers: NetworkHandlers | null = null
-  #announced: PeerLink[] = []
+  #reportedLinks: PeerLink[] = []
 
   /** @throws if a relay address is invalid */
   constructor(parts: NodeParts, init: Libp2pNetworkInit) {
     this.#parts = parts
     this.#init = init
     this.peerId = parts.libp2p.peerId.toString()
-    this.#pulse = new Pulse(parts.libp2p)
-    this.#requests = new Requests(parts.libp2p, init.networkId)
-    this.#relays = new RelayKeeper(parts.libp2p, init.networkId, init.relays, init.reservations, () => this.#upkeep())
-    this.#links = new LinkKeeper({
+    this.#liveness = new LivenessMonitor(parts.libp2p)
+    this.#requests = new RequestProtocol(parts.libp2p, init.networkId)
+    this.#relays = new RelayManager(parts.libp2p, init.networkId, init.relays, init.reservations, () => this.#upkeep())
+    this.#links = new LinkManager({
       libp2p: parts.libp2p,
       webrtc: init.webrtc,
       isRelay: peer => this.#relays.isRelay(peer),
@@ -132,7 +132,7 @@ export class Libp2pNetwork implements Network {
     const linked = [...new Set(this.links().map(({ peerId }) => peerId))]
     return this.#parts.libp2p.services.pubsub.publish(topicName(this.#init.networkId, topic), data).then(
       ({ recipients }) => {
-        this.#parts.gate.hurry()
+        this.#parts.gate.flushSoon()
         const sent = recipients.map(String).filter(peer => linked.includes(peer) && !this.#cut.has(peer))
         return { sent, failed: linked.filter(peer => !sent.includes(peer)) }
       },
@@ -144,7 +144,7 @@ export class Libp2pNetwork implements Network {
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const connection = this.#cut.has(peer) ? undefined : this.#connections(peer).sort(byPreference)[0]
     if (!connection) throw new RequestError('unreachable', `no link to ${peer}`)
-    return this.#requests.ask(connection, bytes, timeoutMs)
+    return this.#requests.send(connection, bytes, timeoutMs)
   }
 
   links(): PeerLink[] {
@@ -182,11 +182,11 @@ export class Libp2pNetwork implements Network {
 
   async #validate(from: PeerId, topic: Topic, message: Message): Promise<TopicValidatorResult> {
     if (this.#cut.has(from)) return TopicValidatorResult.Ignore
-    this.#pulse.heard(from, Date.now())
+    this.#liveness.recordMessage(from, Date.now())
     const size = message.data.length - NONCE_BYTES
     if (size < 0 || size > MAX_GOSSIP_BYTES) return TopicValidatorResult.Reject
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
-    return VERDICTS[verdict === 'accept' && this.#isHeardByAll && MADE_GOOD.has(topic) ? 'ignore' : verdict]
+    return VERDICTS[verdict === 'accept' && this.#isFullMesh && RECOVERABLE_TOPICS.has(topic) ? 'ignore' : verdict]
   }
 
   #listen(): void {
@@ -206,7 +206,7 @@ export class Libp2pNetwork implements Network {
       ({ detail }) => {
         this.#members.delete(detail.toString())
         this.#attachedAt.delete(detail.toString())
-        this.#pulse.forget(detail.toString())
+        this.#liveness.forget(detail.toString())
         changed()
       },
       { signal }
@@ -222,17 +222,17 @@ export class Libp2pNetwork implements Network {
     const now = Date.now()
     this.#relays.upkeep(now)
     this.#links.upkeep(now)
-    this.#pulse.upkeep(now)
+    this.#liveness.upkeep(now)
     for (const peer of this.#members) this.#attachGossip(peer, now)
-    this.#isHeardByAll = this.#knowsAll()
-    this.#announceLinks()
+    this.#isFullMesh = this.#detectFullMesh()
+    this.#reportLinks()
   }
 
   /**
    * Whether the room is small enough for a full mesh, this node is linked to every known peer, and
    * its only other peer is a single relay.
    */
-  #knowsAll(): boolean {
+  #detectFullMesh(): boolean {
     const known = this.#relays.knownPeers()
     const others = [...this.#members].filter(peer => !known.has(peer))
     return known.size <= TARGET_LINKS && this.#members.size > known.size && others.length === 1 && this.#relays.isRelay(others[0]!)
@@ -260,11 +260,11 @@ export class Libp2pNetwork implements Network {
     }
   }
 
-  #announceLinks(): void {
+  #reportLinks(): void {
     const links = this.links()
-    const same = links.length === this.#announced.length && links.every((link, index) => sameLink(link, this.#announced[index]!))
+    const same = links.length === this.#reportedLinks.length && links.every((link, index) => sameLink(link, this.#reportedLinks[index]!))
     if (same) return
-    this.#announced = links
+    this.#reportedLinks = links
     this.#handlers?.onLinks(links)
   }
 

@@ -22,7 +22,7 @@ export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
  * How long forwarded gossip is batched, unless the node publishes a message of its own first. A
  * room's votes arrive within this window, while a block takes at least 500 ms.
  */
-export const GATHER_MS = 30
+export const GOSSIP_BATCH_MS = 30
 
 /** Maximum request size: a request contains only hashes and heights, never block bodies. */
 export const MAX_REQUEST_BYTES = 64 * 1024
@@ -124,7 +124,7 @@ export const MAX_UPGRADE_BACKOFF_MS = 1_800_000
  * How long only the peer with the lower id may dial. After that the other peer may dial too,
  * because the lower one may have enough links or be unable to dial.
  */
-export const DIAL_TURN_MS = 4_000
+export const DIAL_PRIORITY_MS = 4_000
 /**
  * How long a relayed link stays open after a direct link is up. The peer may still be finishing the
  * handshake over it.
@@ -158,14 +158,14 @@ export const GOSSIP_TOPICS_WAIT_MS = 3_000
 /** Delay between attempts to attach gossip to a peer whose stream has broken. */
 export const GOSSIP_ATTACH_INTERVAL_MS = 500
 /** Delay before a new link is first pinged, which lets both sides finish setting it up. */
-export const FIRST_PING_MS = 1_000
+export const FIRST_PING_DELAY_MS = 1_000
 /** Ping interval for a silent peer. The link is closed if a ping times out. */
 export const PING_INTERVAL_MS = 5_000
 /**
  * Ping interval for a peer whose messages are arriving. Pings are still needed, because the link
  * may be broken in the outbound direction.
  */
-export const SELDOM_PING_MS = 30_000
+export const ACTIVE_PEER_PING_INTERVAL_MS = 30_000
 /**
  * Ping timeout after which a link is closed: a suspended phone or a tab on a busy machine can be
  * silent for seconds, and a link that is closed too early cannot be reopened without a relay.

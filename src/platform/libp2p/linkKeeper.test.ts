@@ -6,8 +6,8 @@ import type { Connection, Libp2p } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { DIAL_TIMEOUT_MS, DIAL_TURN_MS, MAX_LINKS, PING_TIMEOUT_MS, TARGET_LINKS, UPKEEP_INTERVAL_MS } from './limits'
-import { LinkKeeper, transportOf } from './linkKeeper'
+import { DIAL_TIMEOUT_MS, DIAL_PRIORITY_MS, MAX_LINKS, PING_TIMEOUT_MS, TARGET_LINKS, UPKEEP_INTERVAL_MS } from './limits'
+import { LinkManager, transportOf } from './linkKeeper'
 import { peerIdOfPublicKey } from '../../node/peerIds'
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_700_000_000_000 }))
@@ -27,19 +27,19 @@ interface Row {
 }
 
 /** A room of peers behind one relay, from the point of view of one tab. */
-class Room {
+class FakeRoom {
   readonly known = new Map<string, Multiaddr[]>()
   /** Peers that are gone, although the relay may still list them. */
   readonly dead = new Set<string>()
   /** Peers that can be reached only through the relay. */
-  readonly walled = new Set<string>()
+  readonly relayOnly = new Set<string>()
   /** Peers that have lost their end of a direct link without this end noticing. */
-  readonly deaf = new Set<string>()
+  readonly halfOpen = new Set<string>()
   rows: Row[] = []
   dials = 0
   directDials = 0
-  most = 0
-  readonly keeper: LinkKeeper
+  peakLinks = 0
+  readonly manager: LinkManager
 
   constructor(own = peerNamed(0)) {
     this.link(RELAY, RELAY_ADDRESS)
@@ -53,12 +53,12 @@ class Room {
         if (this.dead.has(peer)) throw new Error('the peer is unreachable')
         const direct = address.toString().includes('/webrtc')
         if (direct) this.directDials++
-        if (!direct || !this.walled.has(peer)) return this.link(peer, address)
+        if (!direct || !this.relayOnly.has(peer)) return this.link(peer, address)
         if (!this.linked().has(peer)) this.link(peer, relayedTo(peer))
         throw new Error('the peer is reachable only through the relay')
       }
     }
-    this.keeper = new LinkKeeper({
+    this.manager = new LinkManager({
       libp2p: libp2p as unknown as Libp2p,
       webrtc: true,
       isRelay: peer => peer === RELAY,
@@ -79,14 +79,14 @@ class Room {
       close: async () => end(),
       abort: end,
       newStream: async () => {
-        if (!this.deaf.has(peer) && !this.dead.has(peer)) return { close: async () => undefined }
+        if (!this.halfOpen.has(peer) && !this.dead.has(peer)) return { close: async () => undefined }
         await new Promise(resolve => setTimeout(resolve, PING_TIMEOUT_MS))
         throw new Error('no answer')
       }
     }
     row.connection = connection as unknown as Connection
     this.rows.push(row)
-    this.most = Math.max(this.most, this.linked().size)
+    this.peakLinks = Math.max(this.peakLinks, this.linked().size)
   }
 
   arrive(peer: string): void {
@@ -111,9 +111,9 @@ class Room {
     return new Set(this.rows.map(({ peer }) => peer).filter(peer => peer !== RELAY))
   }
 
-  async pass(ms: number): Promise<void> {
+  async advance(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= UPKEEP_INTERVAL_MS) {
-      this.keeper.upkeep(Date.now())
+      this.manager.upkeep(Date.now())
       await vi.advanceTimersByTimeAsync(UPKEEP_INTERVAL_MS)
     }
   }
@@ -121,19 +121,19 @@ class Room {
 
 describe('LinkManager', () => {
   it('opens the target number of links in a large room and then stops dialling', async () => {
-    const room = new Room()
+    const room = new FakeRoom()
     for (let i = 1; i <= 40; i++) room.arrive(peerNamed(i))
-    await room.pass(30_000)
+    await room.advance(30_000)
     expect(room.linked().size).toBe(TARGET_LINKS)
     const { dials } = room
-    await room.pass(60_000)
+    await room.advance(60_000)
     expect(room.dials).toBe(dials)
   })
 
   it('returns to the target under churn and never exceeds the maximum', async () => {
-    const room = new Room()
+    const room = new FakeRoom()
     for (let i = 1; i <= 20; i++) room.arrive(peerNamed(i))
-    await room.pass(20_000)
+    await room.advance(20_000)
     let next = 21
     for (let round = 0; round < 12; round++) {
       // Half of the linked peers leave together, and the same number of new peers join.
@@ -142,94 +142,94 @@ describe('LinkManager', () => {
         room.arrive(peerNamed(next++))
       }
       expect(room.linked().size).toBe(TARGET_LINKS / 2)
-      await room.pass(20_000)
+      await room.advance(20_000)
       expect(room.linked().size, `round ${round}`).toBe(TARGET_LINKS)
       for (const peer of room.linked()) expect(room.dead.has(peer)).toBe(false)
     }
-    expect(room.most).toBeLessThanOrEqual(MAX_LINKS)
+    expect(room.peakLinks).toBeLessThanOrEqual(MAX_LINKS)
   })
 
   it('backs off from unreachable peers and still links to a new peer promptly', async () => {
-    const room = new Room()
+    const room = new FakeRoom()
     for (let i = 1; i <= 3; i++) {
       room.arrive(peerNamed(i))
       room.dead.add(peerNamed(i))
     }
-    await room.pass(60_000)
+    await room.advance(60_000)
     const early = room.dials
-    await room.pass(60_000)
+    await room.advance(60_000)
     expect(room.dials - early).toBeLessThan(early)
     expect(room.linked().size).toBe(0)
     room.arrive(peerNamed(4))
-    await room.pass(15_000)
+    await room.advance(15_000)
     expect([...room.linked()]).toEqual([peerNamed(4)])
   })
 
   it('admits new peers up to the limit and always admits linked peers', async () => {
-    const room = new Room()
+    const room = new FakeRoom()
     for (let i = 1; i <= MAX_LINKS; i++) room.link(peerNamed(i), directTo(peerNamed(i)))
-    expect(room.keeper.admits(peerNamed(MAX_LINKS + 1), Date.now())).toBe(false)
-    expect(room.keeper.admits(peerNamed(1), Date.now())).toBe(true)
+    expect(room.manager.admits(peerNamed(MAX_LINKS + 1), Date.now())).toBe(false)
+    expect(room.manager.admits(peerNamed(1), Date.now())).toBe(true)
     room.leave(peerNamed(1))
-    expect(room.keeper.admits(peerNamed(MAX_LINKS + 1), Date.now())).toBe(true)
-    expect(room.keeper.admits(peerNamed(MAX_LINKS + 2), Date.now())).toBe(false)
-    await room.pass(0)
+    expect(room.manager.admits(peerNamed(MAX_LINKS + 1), Date.now())).toBe(true)
+    expect(room.manager.admits(peerNamed(MAX_LINKS + 2), Date.now())).toBe(false)
+    await room.advance(0)
   })
 
   it('does not dial while the lower peer is connected through the relay, until that peer’s handshake has timed out', async () => {
-    const room = new Room(HIGHER)
+    const room = new FakeRoom(HIGHER)
     room.arrive(LOWER)
-    await room.pass(DIAL_TURN_MS - UPKEEP_INTERVAL_MS)
+    await room.advance(DIAL_PRIORITY_MS - UPKEEP_INTERVAL_MS)
     room.link(LOWER, relayedTo(LOWER))
-    await room.pass(DIAL_TIMEOUT_MS)
+    await room.advance(DIAL_TIMEOUT_MS)
     expect(room.dials).toBe(0)
-    await room.pass(2 * UPKEEP_INTERVAL_MS)
+    await room.advance(2 * UPKEEP_INTERVAL_MS)
     expect(room.directDials).toBe(1)
-    await room.pass(5 * UPKEEP_INTERVAL_MS)
+    await room.advance(5 * UPKEEP_INTERVAL_MS)
     expect(room.transportsTo(LOWER)).toEqual(['webrtc'])
   })
 
   it('does not dial an admitted peer until its handshake has timed out', async () => {
-    const room = new Room(HIGHER)
+    const room = new FakeRoom(HIGHER)
     room.arrive(LOWER)
-    expect(room.keeper.admits(LOWER, Date.now())).toBe(true)
-    await room.pass(DIAL_TIMEOUT_MS)
+    expect(room.manager.admits(LOWER, Date.now())).toBe(true)
+    await room.advance(DIAL_TIMEOUT_MS)
     expect(room.dials).toBe(0)
-    await room.pass(2 * UPKEEP_INTERVAL_MS)
+    await room.advance(2 * UPKEEP_INTERVAL_MS)
     expect(room.dials).toBe(1)
   })
 
   it('keeps the older of two direct links until the newer one has answered a ping', async () => {
-    const room = new Room(LOWER)
+    const room = new FakeRoom(LOWER)
     room.arrive(HIGHER)
     room.link(HIGHER, directTo(HIGHER))
     const older = room.rows.at(-1)!.connection
-    await room.pass(UPKEEP_INTERVAL_MS)
+    await room.advance(UPKEEP_INTERVAL_MS)
     room.link(HIGHER, directTo(HIGHER))
     const newer = room.rows.at(-1)!.connection
     newer.rtt = undefined
     const links = () => room.rows.filter(({ peer }) => peer === HIGHER).map(({ connection }) => connection)
-    await room.pass(10_000)
+    await room.advance(10_000)
     expect(links()).toEqual([older, newer])
     newer.rtt = 1
-    await room.pass(UPKEEP_INTERVAL_MS)
+    await room.advance(UPKEEP_INTERVAL_MS)
     expect(links()).toEqual([newer])
   })
 
   it('keeps one link when both peers have dialled and disagree on which link is newer', async () => {
-    const [lower, higher] = [new Room(LOWER), new Room(HIGHER)]
-    const end = (room: Room, peer: string) => {
+    const [lower, higher] = [new FakeRoom(LOWER), new FakeRoom(HIGHER)]
+    const end = (room: FakeRoom, peer: string) => {
       room.link(peer, directTo(peer))
       return room.rows.at(-1)!
     }
     /** How long the other end takes to notice that a link was closed. */
-    const HEARD_MS = 15_000
-    const join = (...ends: [Room, Row][]) => {
-      const close = (room: Room, row: Row) => (room.rows = room.rows.filter(other => other !== row))
+    const CLOSE_DELAY_MS = 15_000
+    const join = (...ends: [FakeRoom, Row][]) => {
+      const close = (room: FakeRoom, row: Row) => (room.rows = room.rows.filter(other => other !== row))
       for (const [room, row] of ends)
         row.connection.close = async () => {
           close(room, row)
-          setTimeout(() => ends.forEach(each => close(...each)), HEARD_MS)
+          setTimeout(() => ends.forEach(each => close(...each)), CLOSE_DELAY_MS)
         }
     }
     const [a, b] = [end(lower, HIGHER), end(higher, LOWER)]
@@ -238,9 +238,9 @@ describe('LinkManager', () => {
     join([lower, a], [higher, c])
     join([higher, b], [lower, d])
     for (let second = 0; second < 30; second++) {
-      higher.keeper.upkeep(Date.now())
+      higher.manager.upkeep(Date.now())
       // The lower peer is on a busy device and starts its upkeep later.
-      if (second > 3) lower.keeper.upkeep(Date.now())
+      if (second > 3) lower.manager.upkeep(Date.now())
       await vi.advanceTimersByTimeAsync(1000)
     }
     expect([lower.transportsTo(HIGHER), higher.transportsTo(LOWER)]).toEqual([['webrtc'], ['webrtc']])
@@ -251,50 +251,50 @@ describe('LinkManager', () => {
       [LOWER, HIGHER],
       [HIGHER, LOWER]
     ] as const) {
-      const room = new Room(own)
+      const room = new FakeRoom(own)
       room.link(peer, directTo(peer))
       const old = room.rows.at(-1)!.connection
       old.newStream = () => new Promise(() => undefined)
-      await room.pass(5000)
+      await room.advance(5000)
       room.link(peer, directTo(peer))
       const fresh = room.rows.at(-1)!.connection
-      await room.pass(PING_TIMEOUT_MS + 5000)
+      await room.advance(PING_TIMEOUT_MS + 5000)
       expect(room.rows.filter(row => row.peer === peer).map(({ connection }) => connection)).toEqual([fresh])
     }
   })
 
   it('replaces a half-open direct link when the peer connects through the relay', async () => {
-    const room = new Room(LOWER)
+    const room = new FakeRoom(LOWER)
     room.arrive(HIGHER)
     room.link(HIGHER, directTo(HIGHER))
-    room.deaf.add(HIGHER)
-    await room.pass(5000)
+    room.halfOpen.add(HIGHER)
+    await room.advance(5000)
     room.link(HIGHER, relayedTo(HIGHER))
-    await room.pass(PING_TIMEOUT_MS + UPKEEP_INTERVAL_MS)
+    await room.advance(PING_TIMEOUT_MS + UPKEEP_INTERVAL_MS)
     expect(room.transportsTo(HIGHER)[0]).toBe('relayed')
-    room.deaf.delete(HIGHER)
-    await room.pass(5000)
+    room.halfOpen.delete(HIGHER)
+    await room.advance(5000)
     expect(room.transportsTo(HIGHER)).toEqual(['webrtc'])
     expect(room.directDials).toBe(1)
   })
 
   it('keeps a responsive direct link and closes a later relayed one', async () => {
-    const room = new Room(LOWER)
+    const room = new FakeRoom(LOWER)
     room.arrive(HIGHER)
     room.link(HIGHER, directTo(HIGHER))
-    await room.pass(5000)
+    await room.advance(5000)
     room.link(HIGHER, relayedTo(HIGHER))
-    await room.pass(5000)
+    await room.advance(5000)
     expect(room.transportsTo(HIGHER)).toEqual(['webrtc'])
     expect(room.dials).toBe(0)
   })
 
   it('backs off WebRTC attempts to a relay-only peer even if the relayed link keeps closing', async () => {
-    const room = new Room(LOWER)
+    const room = new FakeRoom(LOWER)
     room.arrive(HIGHER)
-    room.walled.add(HIGHER)
+    room.relayOnly.add(HIGHER)
     for (let second = 0; second < 60; second++) {
-      await room.pass(1000)
+      await room.advance(1000)
       room.rows = room.rows.filter(({ peer }) => peer !== HIGHER)
     }
     expect(room.dials).toBeGreaterThan(10)

@@ -7,7 +7,7 @@ import { asError } from './frames'
 import {
   DIAL_JITTER_MS,
   DIAL_TIMEOUT_MS,
-  DIAL_TURN_MS,
+  DIAL_PRIORITY_MS,
   LIVENESS_TIMEOUT_MS,
   MAX_CONCURRENT_DIALS,
   MAX_DIAL_BACKOFF_MS,
@@ -31,7 +31,7 @@ export function transportOf(connection: Connection): LinkTransport {
   return names.includes('p2p-circuit') ? 'relayed' : 'websocket'
 }
 
-export interface LinkKeeperInit {
+export interface LinkManagerInit {
   libp2p: Libp2p
   /** Whether to try to replace relayed links with direct ones. */
   webrtc: boolean
@@ -40,7 +40,7 @@ export interface LinkKeeperInit {
 }
 
 /** The dialling state of a peer, retained while a relay lists the peer. */
-interface Attempt {
+interface DialState {
   knownSince: number
   dialling: boolean
   dial: Backoff
@@ -52,9 +52,9 @@ interface Attempt {
  * to direct ones and closes duplicates. The peer with the lower id dials first, so that two tabs do
  * not dial each other simultaneously. The other peer may dial after a delay.
  */
-export class LinkKeeper {
-  readonly #init: LinkKeeperInit
-  readonly #attempts = new Map<string, Attempt>()
+export class LinkManager {
+  readonly #init: LinkManagerInit
+  readonly #dialStates = new Map<string, DialState>()
   /** Admitted peers that may still be in their handshake, with the time of admission. */
   readonly #admitted = new Map<string, number>()
   /**
@@ -62,10 +62,10 @@ export class LinkKeeper {
    * pinged the connection successfully.
    */
   readonly #answeredAt = new WeakMap<Connection, number>()
-  readonly #asked = new WeakSet<Connection>()
-  #dialling = 0
+  readonly #pinging = new WeakSet<Connection>()
+  #activeDials = 0
 
-  constructor(init: LinkKeeperInit) {
+  constructor(init: LinkManagerInit) {
     this.#init = init
   }
 
@@ -77,7 +77,7 @@ export class LinkKeeper {
     const linked = this.#linkedPeers()
     if (linked.has(peer)) return true
     for (const [other, since] of this.#admitted) if (linked.has(other) || now - since > DIAL_TIMEOUT_MS) this.#admitted.delete(other)
-    if (!this.#admitted.has(peer) && linked.size + this.#admitted.size + this.#dialling >= MAX_LINKS) return false
+    if (!this.#admitted.has(peer) && linked.size + this.#admitted.size + this.#activeDials >= MAX_LINKS) return false
     this.#admitted.set(peer, now)
     return true
   }
@@ -85,53 +85,53 @@ export class LinkKeeper {
   /** Dials, checks and closes links as needed. Called on connection events and periodically. */
   upkeep(now: number): void {
     const known = this.#init.knownPeers()
-    for (const [peer, { dialling }] of this.#attempts) {
+    for (const [peer, { dialling }] of this.#dialStates) {
       if (known.has(peer) || dialling) continue
-      this.#attempts.delete(peer)
+      this.#dialStates.delete(peer)
       // The peer has left a relay that is still connected, so it may be gone, which WebRTC would
       // take half a minute to detect. If the relay itself is down, its list proves nothing, and
       // closed links could not be reopened without it.
-      if (this.#relayThere()) for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
+      if (this.#hasConnectedRelay()) for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
     }
-    for (const [peer, relays] of shuffled([...known])) this.#consider(peer, relays[0]!, now)
-    this.#closeDoubles(now)
+    for (const [peer, relays] of shuffled([...known])) this.#dialIfDue(peer, relays[0]!, now)
+    this.#closeDuplicates(now)
   }
 
-  #consider(peer: string, relay: Multiaddr, now: number): void {
-    const attempt = this.#attemptOf(peer, now)
-    if (attempt.dialling || this.#dialling >= MAX_CONCURRENT_DIALS) return
+  #dialIfDue(peer: string, relay: Multiaddr, now: number): void {
+    const state = this.#dialStateOf(peer, now)
+    if (state.dialling || this.#activeDials >= MAX_CONCURRENT_DIALS) return
     const connections = this.#connections(peer)
     if (connections.some(connection => transportOf(connection) !== 'relayed')) return
     // A peer that was just admitted or has connected through the relay is already setting up a
     // direct link. A second, parallel handshake would only slow down both sides.
-    const cameAt = Math.max(this.#admitted.get(peer) ?? 0, ...connections.map(({ timeline }) => timeline.open))
-    const theirTurnUntil = Math.max(attempt.knownSince + DIAL_TURN_MS, cameAt + DIAL_TIMEOUT_MS)
-    if (this.#init.libp2p.peerId.toString() > peer && now <= theirTurnUntil) return
-    const upgrade = this.#init.webrtc && attempt.upgrade.ready(now)
-    if (connections.length > 0 ? upgrade : attempt.dial.ready(now) && this.#linkedPeers().size + this.#dialling < TARGET_LINKS) {
-      void this.#dial(peer, relay, attempt, upgrade)
+    const contactedAt = Math.max(this.#admitted.get(peer) ?? 0, ...connections.map(({ timeline }) => timeline.open))
+    const peerPriorityUntil = Math.max(state.knownSince + DIAL_PRIORITY_MS, contactedAt + DIAL_TIMEOUT_MS)
+    if (this.#init.libp2p.peerId.toString() > peer && now <= peerPriorityUntil) return
+    const upgrade = this.#init.webrtc && state.upgrade.isReady(now)
+    if (connections.length > 0 ? upgrade : state.dial.isReady(now) && this.#linkedPeers().size + this.#activeDials < TARGET_LINKS) {
+      void this.#dial(peer, relay, state, upgrade)
     }
   }
 
   /**
    * Dials a peer. A direct dial opens a relayed link first, which stays open if the upgrade fails.
    */
-  async #dial(peer: string, relay: Multiaddr, attempt: Attempt, direct: boolean): Promise<void> {
-    attempt.dialling = true
-    this.#dialling++
+  async #dial(peer: string, relay: Multiaddr, state: DialState, direct: boolean): Promise<void> {
+    state.dialling = true
+    this.#activeDials++
     await new Promise(resolve => setTimeout(resolve, Math.random() * DIAL_JITTER_MS))
     const address = relay.encapsulate(direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`)
     try {
       // Without `force`, libp2p would return the existing relayed connection instead of dialling.
       await this.#init.libp2p.dial(address, { force: direct, signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) })
-      attempt.dial.succeeded()
-      if (direct) attempt.upgrade.succeeded()
+      state.dial.recordSuccess()
+      if (direct) state.upgrade.recordSuccess()
     } catch {
-      if (direct) attempt.upgrade.failed(Date.now())
-      if (this.#connections(peer).length === 0) attempt.dial.failed(Date.now())
+      if (direct) state.upgrade.recordFailure(Date.now())
+      if (this.#connections(peer).length === 0) state.dial.recordFailure(Date.now())
     } finally {
-      attempt.dialling = false
-      this.#dialling--
+      state.dialling = false
+      this.#activeDials--
     }
   }
 
@@ -148,17 +148,17 @@ export class LinkKeeper {
    * - If the peer opens another link later, for example through the relay, it may have lost the
    *   best link, so the best link is pinged again.
    */
-  #closeDoubles(now: number): void {
+  #closeDuplicates(now: number): void {
     for (const peer of this.#linkedPeers()) {
       const [best, ...others] = this.#connections(peer).sort(byPreference)
       const age = best ? now - best.timeline.open : 0
       if (!best || transportOf(best) === 'relayed' || age < RELAYED_LINGER_MS || best.rtt === undefined) continue
       const isLower = this.#init.libp2p.peerId.toString() < peer
       for (const other of others) {
-        const isSure = transportOf(other) === 'relayed' || best.timeline.open - other.timeline.open > DIAL_TIMEOUT_MS
+        const isClearlySuperseded = transportOf(other) === 'relayed' || best.timeline.open - other.timeline.open > DIAL_TIMEOUT_MS
         if (other.timeline.open > this.#aliveAt(best)) void this.#closeIfDead(best, PING_TIMEOUT_MS)
-        else if (isLower || (isSure && age >= 2 * RELAYED_LINGER_MS)) closeConnection(other)
-        else if (!isSure && this.#aliveAt(other) <= best.timeline.open) void this.#closeIfDead(other, PING_TIMEOUT_MS)
+        else if (isLower || (isClearlySuperseded && age >= 2 * RELAYED_LINGER_MS)) closeConnection(other)
+        else if (!isClearlySuperseded && this.#aliveAt(other) <= best.timeline.open) void this.#closeIfDead(other, PING_TIMEOUT_MS)
       }
     }
   }
@@ -171,32 +171,32 @@ export class LinkKeeper {
    * Pings a connection and closes it if it does not answer. Does nothing while an earlier check of
    * the connection is pending.
    */
-  async #closeIfDead(connection: Connection, withinMs: number): Promise<void> {
-    if (this.#asked.has(connection)) return
-    this.#asked.add(connection)
-    const askedAt = Date.now()
-    if (await isAlive(connection, withinMs)) this.#answeredAt.set(connection, askedAt)
-    this.#asked.delete(connection)
+  async #closeIfDead(connection: Connection, timeoutMs: number): Promise<void> {
+    if (this.#pinging.has(connection)) return
+    this.#pinging.add(connection)
+    const pingedAt = Date.now()
+    if (await isAlive(connection, timeoutMs)) this.#answeredAt.set(connection, pingedAt)
+    this.#pinging.delete(connection)
   }
 
-  #attemptOf(peer: string, now: number): Attempt {
-    const known = this.#attempts.get(peer)
+  #dialStateOf(peer: string, now: number): DialState {
+    const known = this.#dialStates.get(peer)
     if (known) return known
-    const attempt: Attempt = {
+    const state: DialState = {
       knownSince: now,
       dialling: false,
       dial: new Backoff(MIN_DIAL_BACKOFF_MS, MAX_DIAL_BACKOFF_MS),
       upgrade: new Backoff(MIN_UPGRADE_BACKOFF_MS, MAX_UPGRADE_BACKOFF_MS)
     }
-    this.#attempts.set(peer, attempt)
-    return attempt
+    this.#dialStates.set(peer, state)
+    return state
   }
 
   #connections(peer: string): Connection[] {
     return this.#init.libp2p.getConnections().filter(({ remotePeer, status }) => status === 'open' && remotePeer.toString() === peer)
   }
 
-  #relayThere(): boolean {
+  #hasConnectedRelay(): boolean {
     return this.#init.libp2p.getConnections().some(({ remotePeer, status }) => status === 'open' && this.#init.isRelay(remotePeer.toString()))
   }
 

@@ -5,7 +5,7 @@ import { publicKeyOfPeerId } from '../../node/peerIds'
 import { peersProtocol } from './protocols'
 
 /** The only frame kind. Its body lists the ids of the connected peers, separated by line feeds. */
-const PEERS = 0
+const PEER_LIST_FRAME = 0
 /** Maximum size of a peer list. A peer id and its line feed take at most 53 bytes. */
 const MAX_FRAME_BYTES = 53 * MAX_KNOWN_PEERS
 /**
@@ -29,19 +29,19 @@ export class PeerDirectory {
 
   #subscribe(stream: Stream, connection: Connection): void {
     const peer = connection.remotePeer.toString()
-    const before = this.#subscribers.get(peer)
-    if (!before && this.#subscribers.size >= MAX_KNOWN_PEERS) return stream.abort(new Error('the peer directory of this relay is full'))
+    const previous = this.#subscribers.get(peer)
+    if (!previous && this.#subscribers.size >= MAX_KNOWN_PEERS) return stream.abort(new Error('the peer directory of this relay is full'))
     this.#subscribers.set(peer, { stream, writing: false, stale: false })
-    before?.stream.abort(new Error('replaced by a newer stream'))
+    previous?.stream.abort(new Error('replaced by a newer stream'))
     stream.addEventListener('close', () => {
       if (this.#subscribers.get(peer)?.stream !== stream) return
       this.#subscribers.delete(peer)
-      this.#announce()
+      this.#broadcast()
     })
-    this.#announce()
+    this.#broadcast()
   }
 
-  #announce(): void {
+  #broadcast(): void {
     for (const peer of this.#subscribers.keys()) void this.#send(peer)
   }
 
@@ -59,7 +59,7 @@ export class PeerDirectory {
       while (subscriber.stale) {
         subscriber.stale = false
         const others = [...this.#subscribers.keys()].filter(other => other !== peer)
-        await writeFrame(subscriber.stream, PEERS, new TextEncoder().encode(others.join('\n')), AbortSignal.timeout(WRITE_TIMEOUT_MS))
+        await writeFrame(subscriber.stream, PEER_LIST_FRAME, new TextEncoder().encode(others.join('\n')), AbortSignal.timeout(WRITE_TIMEOUT_MS))
       }
     } catch (error) {
       subscriber.stream.abort(asError(error))

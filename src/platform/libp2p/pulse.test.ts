@@ -1,19 +1,19 @@
 import type { Connection } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { FIRST_PING_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, SELDOM_PING_MS, UPKEEP_INTERVAL_MS } from './limits'
-import { isAlive, Pulse } from './pulse'
+import { FIRST_PING_DELAY_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, ACTIVE_PEER_PING_INTERVAL_MS, UPKEEP_INTERVAL_MS } from './limits'
+import { isAlive, LivenessMonitor } from './pulse'
 
 describe('LivenessMonitor', () => {
-  let asked: number
+  let pings: number
   let isDead: boolean
   /** Non-null while the peer is suspended. Calling it answers the pending ping. */
   let wake: (() => void) | null
   let connection: Connection
-  let pulse: Pulse
+  let monitor: LivenessMonitor
 
   beforeEach(() => {
     vi.useFakeTimers({ now: 1_000_000 })
-    asked = 0
+    pings = 0
     isDead = false
     wake = null
     let streams = 0
@@ -23,7 +23,7 @@ describe('LivenessMonitor', () => {
       timeline: { open: Date.now() },
       abort: () => (fake.status = 'closed'),
       newStream: async () => {
-        asked++
+        pings++
         if (isDead) throw new Error('no answer')
         // libp2p allows only one outbound ping stream.
         if (++streams > 1) throw new Error('too many outbound protocol streams')
@@ -33,7 +33,7 @@ describe('LivenessMonitor', () => {
       }
     }
     connection = fake as unknown as Connection
-    pulse = new Pulse({ getConnections: () => [connection] })
+    monitor = new LivenessMonitor({ getConnections: () => [connection] })
     return () => void vi.useRealTimers()
   })
 
@@ -42,59 +42,59 @@ describe('LivenessMonitor', () => {
    * @param isActive whether the peer keeps sending messages
    * @returns the number of pings sent
    */
-  async function pass(ms: number, heard = false): Promise<number> {
-    const before = asked
+  async function advance(ms: number, isActive = false): Promise<number> {
+    const before = pings
     for (let left = ms; left > 0; left -= UPKEEP_INTERVAL_MS) {
       await vi.advanceTimersByTimeAsync(UPKEEP_INTERVAL_MS)
-      if (heard) pulse.heard('peer', Date.now())
-      pulse.upkeep(Date.now())
+      if (isActive) monitor.recordMessage('peer', Date.now())
+      monitor.upkeep(Date.now())
     }
     // Let pending responses settle.
     await vi.advanceTimersByTimeAsync(0)
-    return asked - before
+    return pings - before
   }
 
   it('pings a new link early and records its round-trip time', async () => {
-    expect(await pass(FIRST_PING_MS)).toBe(1)
+    expect(await advance(FIRST_PING_DELAY_MS)).toBe(1)
     expect(connection.rtt).toBeGreaterThanOrEqual(0)
   })
 
   it('pings a silent peer often and an active peer rarely', async () => {
-    await pass(FIRST_PING_MS)
-    expect(await pass(SELDOM_PING_MS)).toBe(SELDOM_PING_MS / PING_INTERVAL_MS)
-    expect(await pass(SELDOM_PING_MS, true)).toBe(1)
+    await advance(FIRST_PING_DELAY_MS)
+    expect(await advance(ACTIVE_PEER_PING_INTERVAL_MS)).toBe(ACTIVE_PEER_PING_INTERVAL_MS / PING_INTERVAL_MS)
+    expect(await advance(ACTIVE_PEER_PING_INTERVAL_MS, true)).toBe(1)
   })
 
   it('closes a dead link', async () => {
-    await pass(FIRST_PING_MS)
+    await advance(FIRST_PING_DELAY_MS)
     isDead = true
-    await pass(PING_INTERVAL_MS)
+    await advance(PING_INTERVAL_MS)
     expect(connection.status).toBe('closed')
-    expect(await pass(SELDOM_PING_MS)).toBe(0)
+    expect(await advance(ACTIVE_PEER_PING_INTERVAL_MS)).toBe(0)
   })
 
   it('waits for a briefly suspended peer without pinging it again', async () => {
-    await pass(FIRST_PING_MS)
+    await advance(FIRST_PING_DELAY_MS)
     wake = () => undefined
-    expect(await pass(2.5 * PING_INTERVAL_MS)).toBe(1)
+    expect(await advance(2.5 * PING_INTERVAL_MS)).toBe(1)
     expect(connection.status).toBe('open')
     wake()
     wake = null
-    expect(await pass(2 * PING_INTERVAL_MS)).toBeGreaterThan(0)
+    expect(await advance(2 * PING_INTERVAL_MS)).toBeGreaterThan(0)
     expect(connection.status).toBe('open')
   })
 
   it('closes the link to a peer that stays suspended beyond the timeout', async () => {
-    await pass(FIRST_PING_MS)
+    await advance(FIRST_PING_DELAY_MS)
     wake = () => undefined
-    await pass(PING_INTERVAL_MS + PING_TIMEOUT_MS)
+    await advance(PING_INTERVAL_MS + PING_TIMEOUT_MS)
     expect(connection.status).toBe('closed')
   })
 
   it('retries a ping whose stream the peer has aborted', async () => {
-    await pass(FIRST_PING_MS)
+    await advance(FIRST_PING_DELAY_MS)
     const newStream = vi.spyOn(connection, 'newStream').mockRejectedValueOnce(new Error('stream closed while reading 0/1 bytes'))
-    await pass(2 * PING_INTERVAL_MS)
+    await advance(2 * PING_INTERVAL_MS)
     expect(newStream).toHaveBeenCalledTimes(3)
     expect(connection.status).toBe('open')
   })

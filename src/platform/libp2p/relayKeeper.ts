@@ -29,7 +29,7 @@ interface Relay {
  * Maintains a connection, a reservation and a peer list for each relay of the room, and redials
  * relays that were lost.
  */
-export class RelayKeeper {
+export class RelayManager {
   readonly #relays: Relay[]
   readonly #libp2p: Libp2p
   readonly #networkId: string
@@ -73,7 +73,7 @@ export class RelayKeeper {
     const known = new Map<string, Multiaddr[]>()
     for (const { connection, address, peers } of this.#relays) {
       if (connection?.status !== 'open') continue
-      const relay = withPeer(address, connection.remotePeer)
+      const relay = withPeerId(address, connection.remotePeer)
       for (const peer of peers) known.set(peer, [...(known.get(peer) ?? []), relay])
     }
     return known
@@ -83,7 +83,7 @@ export class RelayKeeper {
   ownAddresses(webrtc: boolean): string[] {
     const connected = this.#relays.filter(({ state }) => state === 'connected')
     const suffix = `/p2p-circuit${webrtc ? '/webrtc' : ''}/p2p/${this.#libp2p.peerId.toString()}`
-    return connected.map(({ address, connection }) => withPeer(address, connection!.remotePeer).toString() + suffix)
+    return connected.map(({ address, connection }) => withPeerId(address, connection!.remotePeer).toString() + suffix)
   }
 
   /**
@@ -92,8 +92,8 @@ export class RelayKeeper {
    */
   upkeep(now: number): void {
     for (const relay of this.#relays) {
-      if (relay.connection && relay.connection.status !== 'open') this.#lost(relay, 'the connection to the relay was lost', now)
-      if (!relay.connection && !relay.busy && relay.backoff.ready(now)) void this.#connect(relay)
+      if (relay.connection && relay.connection.status !== 'open') this.#markFailed(relay, 'the connection to the relay was lost', now)
+      if (!relay.connection && !relay.busy && relay.backoff.isReady(now)) void this.#connect(relay)
     }
   }
 
@@ -104,10 +104,10 @@ export class RelayKeeper {
       const connection = await this.#libp2p.dial(relay.address, { signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS) })
       await this.#reservations.reserve(connection.remotePeer)
       Object.assign(relay, { connection, state: 'connected', error: null })
-      relay.backoff.succeeded()
-      void this.#follow(relay, connection)
+      relay.backoff.recordSuccess()
+      void this.#followPeerList(relay, connection)
     } catch (error) {
-      this.#lost(relay, asError(error).message, Date.now())
+      this.#markFailed(relay, asError(error).message, Date.now())
     } finally {
       relay.busy = false
       this.#onChange()
@@ -118,21 +118,21 @@ export class RelayKeeper {
    * Follows the relay's peer list. If the stream ends, for example because the relay dropped a slow
    * reader, the connection is aborted so that the next dial subscribes again.
    */
-  async #follow(relay: Relay, connection: Connection): Promise<void> {
+  async #followPeerList(relay: Relay, connection: Connection): Promise<void> {
     await followPeers(connection, this.#networkId, peers => {
       relay.peers = new Set(peers.slice(0, MAX_KNOWN_PEERS))
       this.#onChange()
     })
     if (relay.connection !== connection) return
     if (connection.status === 'open') connection.abort(new Error('the relay is not providing a peer list for this room'))
-    this.#lost(relay, 'the relay is not providing a peer list for this room', Date.now())
+    this.#markFailed(relay, 'the relay is not providing a peer list for this room', Date.now())
     this.#onChange()
   }
 
-  #lost(relay: Relay, error: string, now: number): void {
+  #markFailed(relay: Relay, error: string, now: number): void {
     Object.assign(relay, { connection: null, state: 'failed', error })
     relay.peers.clear()
-    relay.backoff.failed(now)
+    relay.backoff.recordFailure(now)
   }
 }
 
@@ -140,7 +140,7 @@ export class RelayKeeper {
  * Appends the relay's peer id if the address lacks one. A join link may omit the id, which is then
  * learned from the first dial.
  */
-function withPeer(address: Multiaddr, peer: PeerId): Multiaddr {
-  const named = address.getComponents().some(({ name }) => name === 'p2p')
-  return named ? address : address.encapsulate(`/p2p/${peer.toString()}`)
+function withPeerId(address: Multiaddr, peer: PeerId): Multiaddr {
+  const hasPeerId = address.getComponents().some(({ name }) => name === 'p2p')
+  return hasPeerId ? address : address.encapsulate(`/p2p/${peer.toString()}`)
 }

@@ -15,24 +15,24 @@ import { requestProtocol } from './protocols'
  * The frame kinds. Rejections have their own kinds, so that the requester need not guess the reason
  * from a reset stream.
  */
-const ASK = 0
-const ANSWER = 1
-const REFUSED = 2
-const TOO_LARGE = 3
+const REQUEST_FRAME = 0
+const RESPONSE_FRAME = 1
+const REJECTED_FRAME = 2
+const TOO_LARGE_FRAME = 3
 
 /** Handles one request (see `NetworkHandlers.onRequest`). */
-export type Answer = (from: string, request: Uint8Array) => Promise<Uint8Array>
+export type RequestHandler = (from: string, request: Uint8Array) => Promise<Uint8Array>
 
 /**
  * The request-response protocol of one network. Each request uses its own stream with one frame in
  * each direction, and relayed links are supported. Concurrent inbound requests are limited per peer
  * and in total, and excess requests are rejected immediately.
  */
-export class Requests {
+export class RequestProtocol {
   readonly #libp2p: Libp2p
   readonly #protocol: string
-  readonly #open = new Map<string, number>()
-  #openInAll = 0
+  readonly #inboundByPeer = new Map<string, number>()
+  #inboundTotal = 0
 
   constructor(libp2p: Libp2p, networkId: string) {
     this.#libp2p = libp2p
@@ -40,11 +40,11 @@ export class Requests {
   }
 
   /** Starts serving requests. Streams from peers for which `isBlocked` returns true are reset. */
-  async serve(answer: Answer, isCut: (peer: string) => boolean): Promise<void> {
+  async serve(onRequest: RequestHandler, isBlocked: (peer: string) => boolean): Promise<void> {
     const handler = async (stream: Stream, connection: Connection) => {
       const peer = connection.remotePeer.toString()
-      if (isCut(peer)) stream.abort(new Error('traffic with this peer is blocked'))
-      else await this.#handle(stream, peer, answer)
+      if (isBlocked(peer)) stream.abort(new Error('traffic with this peer is blocked'))
+      else await this.#handle(stream, peer, onRequest)
     }
     await this.#libp2p.handle(this.#protocol, handler, {
       runOnLimitedConnection: true,
@@ -59,17 +59,17 @@ export class Requests {
    * Sends a request over the connection and returns the response.
    * @throws RequestError for every failure
    */
-  async ask(connection: Connection, request: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+  async send(connection: Connection, request: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     if (request.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `the request has ${request.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`)
     const signal = AbortSignal.timeout(timeoutMs)
     const stream = await this.#openStream(connection, signal)
     const onTimeout = () => stream.abort(new RequestError('timeout', `no response within ${timeoutMs} ms`))
     signal.addEventListener('abort', onTimeout, { once: true })
     try {
-      await writeFrame(stream, ASK, request, signal)
-      const answer = await readAnswer(stream)
+      await writeFrame(stream, REQUEST_FRAME, request, signal)
+      const response = await readResponse(stream)
       closeStream(stream)
-      return answer
+      return response
     } catch (error) {
       stream.abort(asError(error))
       if (error instanceof RequestError) throw error
@@ -86,52 +86,52 @@ export class Requests {
     } catch (error) {
       const { name, message } = asError(error)
       if (signal.aborted) throw new RequestError('timeout', 'the peer did not open a stream in time')
-      const refused = name === 'UnsupportedProtocolError' || name === 'TooManyOutboundProtocolStreamsError'
-      throw new RequestError(refused ? 'refused' : 'unreachable', message)
+      const isRejected = name === 'UnsupportedProtocolError' || name === 'TooManyOutboundProtocolStreamsError'
+      throw new RequestError(isRejected ? 'refused' : 'unreachable', message)
     }
   }
 
-  async #handle(stream: Stream, peer: string, answer: Answer): Promise<void> {
+  async #handle(stream: Stream, peer: string, onRequest: RequestHandler): Promise<void> {
     const signal = AbortSignal.timeout(INBOUND_REQUEST_TIMEOUT_MS)
-    const mine = (this.#open.get(peer) ?? 0) + 1
-    if (mine > MAX_INBOUND_REQUESTS_PER_PEER || this.#openInAll >= MAX_INBOUND_REQUESTS) {
-      await writeFrame(stream, REFUSED, new Uint8Array(), signal)
+    const peerCount = (this.#inboundByPeer.get(peer) ?? 0) + 1
+    if (peerCount > MAX_INBOUND_REQUESTS_PER_PEER || this.#inboundTotal >= MAX_INBOUND_REQUESTS) {
+      await writeFrame(stream, REJECTED_FRAME, new Uint8Array(), signal)
       return closeStream(stream)
     }
     const onTimeout = () => stream.abort(new Error('the request was not finished in time'))
     signal.addEventListener('abort', onTimeout, { once: true })
-    this.#open.set(peer, mine)
-    this.#openInAll++
+    this.#inboundByPeer.set(peer, peerCount)
+    this.#inboundTotal++
     try {
-      await respond(stream, peer, answer, signal)
+      await respond(stream, peer, onRequest, signal)
     } catch (error) {
       stream.abort(asError(error))
     } finally {
       signal.removeEventListener('abort', onTimeout)
-      this.#openInAll--
-      const left = this.#open.get(peer)! - 1
-      if (left > 0) this.#open.set(peer, left)
-      else this.#open.delete(peer)
+      this.#inboundTotal--
+      const remaining = this.#inboundByPeer.get(peer)! - 1
+      if (remaining > 0) this.#inboundByPeer.set(peer, remaining)
+      else this.#inboundByPeer.delete(peer)
     }
   }
 }
 
-async function respond(stream: Stream, peer: string, answer: Answer, signal: AbortSignal): Promise<void> {
+async function respond(stream: Stream, peer: string, onRequest: RequestHandler, signal: AbortSignal): Promise<void> {
   for await (const { kind, body } of readFrames(stream, MAX_REQUEST_BYTES)) {
-    if (kind !== ASK) throw new Error('the first frame of the stream is not a request')
-    const bytes = await answer(peer, body)
-    if (bytes.length > MAX_RESPONSE_BYTES) await writeFrame(stream, TOO_LARGE, new Uint8Array(), signal)
-    else await writeFrame(stream, ANSWER, bytes, signal)
+    if (kind !== REQUEST_FRAME) throw new Error('the first frame of the stream is not a request')
+    const bytes = await onRequest(peer, body)
+    if (bytes.length > MAX_RESPONSE_BYTES) await writeFrame(stream, TOO_LARGE_FRAME, new Uint8Array(), signal)
+    else await writeFrame(stream, RESPONSE_FRAME, bytes, signal)
     return closeStream(stream)
   }
   throw new Error('the stream ended before a request was complete')
 }
 
-async function readAnswer(stream: Stream): Promise<Uint8Array> {
+async function readResponse(stream: Stream): Promise<Uint8Array> {
   try {
     for await (const { kind, body } of readFrames(stream, MAX_RESPONSE_BYTES)) {
-      if (kind === ANSWER) return body
-      if (kind === TOO_LARGE) throw new RequestError('too-large', `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`)
+      if (kind === RESPONSE_FRAME) return body
+      if (kind === TOO_LARGE_FRAME) throw new RequestError('too-large', `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`)
       throw new RequestError('refused', 'the peer is busy with too many requests')
     }
   } catch (error) {

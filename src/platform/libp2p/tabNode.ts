@@ -34,7 +34,7 @@ export interface TabNodeInit {
  * Creates the circuit relay transport and its reservation function, which let a node dial and be
  * dialled through relays.
  */
-export function throughRelays(): { transport: TransportFactory; reserve: Reservations['reserve'] } {
+export function createRelayClient(): { transport: TransportFactory; reserve: Reservations['reserve'] } {
   let circuit: CircuitTransport | null = null
   return {
     transport: (components: Components) => (circuit = circuitRelayTransport()(components) as CircuitTransport),
@@ -49,7 +49,7 @@ export function throughRelays(): { transport: TransportFactory; reserve: Reserva
  * directly if WebRTC works.
  */
 export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork> {
-  const { transport, reserve } = throughRelays()
+  const { transport, reserve } = createRelayClient()
   const admission = { admits: (_peer: string): boolean => true }
   const parts = await createNode({
     secretKey: init.secretKey,

@@ -6,18 +6,18 @@ import type { ConnectionEncrypter, MessageStream } from '@libp2p/interface'
  * each as a separate message, which doubles the work for both peers and any proxy. The receiver
  * reads a byte stream and sees no difference.
  */
-export function wholeSends<Components>(create: (components: Components) => ConnectionEncrypter): (components: Components) => ConnectionEncrypter {
+export function withContiguousSends<Components>(create: (components: Components) => ConnectionEncrypter): (components: Components) => ConnectionEncrypter {
   return components => {
     const encrypter = create(components)
     const secureInbound = encrypter.secureInbound.bind(encrypter)
     const secureOutbound = encrypter.secureOutbound.bind(encrypter)
-    encrypter.secureInbound = (connection, options) => secureInbound(joining(connection), options)
-    encrypter.secureOutbound = (connection, options) => secureOutbound(joining(connection), options)
+    encrypter.secureInbound = (connection, options) => secureInbound(flattenSends(connection), options)
+    encrypter.secureOutbound = (connection, options) => secureOutbound(flattenSends(connection), options)
     return encrypter
   }
 }
 
-function joining(connection: MessageStream): MessageStream {
+function flattenSends(connection: MessageStream): MessageStream {
   const send = connection.send.bind(connection)
   connection.send = data => send(data.subarray())
   return connection

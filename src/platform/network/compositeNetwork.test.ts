@@ -39,10 +39,10 @@ async function compositeOf(networkId: string, relay: string): Promise<Network> {
 }
 
 /** An adapter whose behaviour the test controls. */
-class Scripted implements Network {
+class FakeAdapter implements Network {
   readonly peerId = 'me'
   handlers: NetworkHandlers | null = null
-  asked: string[] = []
+  requestedPeers: string[] = []
   published = 0
   delivery: Delivery = { sent: [], failed: [] }
   failsToStart = false
@@ -61,7 +61,7 @@ class Scripted implements Network {
     return this.delivery
   }
   request(peer: string): Promise<Uint8Array> {
-    this.asked.push(peer)
+    this.requestedPeers.push(peer)
     return this.answer()
   }
   links() {
@@ -75,26 +75,26 @@ class Scripted implements Network {
   async stop(): Promise<void> {}
 }
 
-const silent: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined }
+const defaultHandlers: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined }
 const fails = (code: RequestError['code']) => () => Promise.reject(new RequestError(code, code))
 
 describe('CompositeNetwork', () => {
   it('validates duplicates from two adapters once with a shared verdict, and validates a resend again (R7)', async () => {
-    const [a, b] = [new Scripted('tab', fails('refused')), new Scripted('webrtc', fails('refused'))]
+    const [a, b] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     const verdicts: Verdict[] = ['ignore', 'accept']
-    let judged = 0
+    let validations = 0
     const composite = new CompositeNetwork([a, b])
-    await composite.start({ ...silent, onGossip: async () => verdicts[judged++]! })
-    const deliver = (network: Scripted) => network.handlers!.onGossip('friend', 'vote', Uint8Array.of(1, 2, 3))
-    expect([await deliver(a), await deliver(b), judged]).toEqual(['ignore', 'ignore', 1])
-    expect([await deliver(b), await deliver(a), judged]).toEqual(['accept', 'accept', 2])
+    await composite.start({ ...defaultHandlers, onGossip: async () => verdicts[validations++]! })
+    const deliver = (network: FakeAdapter) => network.handlers!.onGossip('friend', 'vote', Uint8Array.of(1, 2, 3))
+    expect([await deliver(a), await deliver(b), validations]).toEqual(['ignore', 'ignore', 1])
+    expect([await deliver(b), await deliver(a), validations]).toEqual(['accept', 'accept', 2])
   })
 
   it('does not deduplicate across topics', async () => {
-    const adapter = new Scripted('tab', fails('refused'))
+    const adapter = new FakeAdapter('tab', fails('refused'))
     const topics: string[] = []
-    await new CompositeNetwork([adapter, new Scripted('webrtc', fails('refused'))]).start({
-      ...silent,
+    await new CompositeNetwork([adapter, new FakeAdapter('webrtc', fails('refused'))]).start({
+      ...defaultHandlers,
       onGossip: async (_from, topic) => (topics.push(topic), 'accept')
     })
     await adapter.handlers!.onGossip('friend', 'vote', Uint8Array.of(1))
@@ -103,39 +103,39 @@ describe('CompositeNetwork', () => {
   })
 
   it('tries the best link first and falls back to the others, except after a rejection', async () => {
-    const relayed = new Scripted('relayed', async () => Uint8Array.of(7))
-    const direct = new Scripted('webrtc', fails('unreachable'))
+    const relayed = new FakeAdapter('relayed', async () => Uint8Array.of(7))
+    const direct = new FakeAdapter('webrtc', fails('unreachable'))
     const both = new CompositeNetwork([relayed, direct])
-    await both.start(silent)
+    await both.start(defaultHandlers)
     expect(await both.request('friend', Uint8Array.of(1), 1000)).toEqual(Uint8Array.of(7))
-    expect([direct.asked.length, relayed.asked.length]).toEqual([1, 1])
-    const refusing = new CompositeNetwork([relayed, new Scripted('tab', fails('refused'))])
-    await refusing.start(silent)
-    await expect(refusing.request('friend', Uint8Array.of(1), 1000)).rejects.toMatchObject({ code: 'refused' })
-    await expect(refusing.request('stranger', Uint8Array.of(1), 1000)).rejects.toMatchObject({ code: 'unreachable' })
-    expect(relayed.asked.length).toBe(1)
+    expect([direct.requestedPeers.length, relayed.requestedPeers.length]).toEqual([1, 1])
+    const rejecting = new CompositeNetwork([relayed, new FakeAdapter('tab', fails('refused'))])
+    await rejecting.start(defaultHandlers)
+    await expect(rejecting.request('friend', Uint8Array.of(1), 1000)).rejects.toMatchObject({ code: 'refused' })
+    await expect(rejecting.request('stranger', Uint8Array.of(1), 1000)).rejects.toMatchObject({ code: 'unreachable' })
+    expect(relayed.requestedPeers.length).toBe(1)
   })
 
   it('reports each peer once, as reached if any adapter reaches it', async () => {
-    const [tab, direct] = [new Scripted('tab', fails('refused')), new Scripted('webrtc', fails('refused'))]
+    const [tab, direct] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     tab.delivery = { sent: ['near'], failed: ['both'] }
     direct.delivery = { sent: ['both', 'near'], failed: ['far'] }
     const composite = new CompositeNetwork([tab, direct])
-    await composite.start(silent)
+    await composite.start(defaultHandlers)
     expect(await composite.publish('announce', Uint8Array.of(1))).toEqual({ sent: ['near', 'both'], failed: ['far'] })
   })
 
   it('continues with the adapters that start, and fails if none does', async () => {
-    const [tab, broken] = [new Scripted('tab', fails('refused')), new Scripted('webrtc', fails('refused'))]
+    const [tab, broken] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     broken.failsToStart = true
     const reasons: unknown[] = []
     const composite = new CompositeNetwork([broken, tab], reason => reasons.push(reason))
-    await composite.start(silent)
+    await composite.start(defaultHandlers)
     expect(reasons).toEqual([new Error('no webrtc')])
     await composite.publish('tx', Uint8Array.of(1))
     expect([tab.published, broken.published]).toEqual([1, 0])
     expect(composite.links().map(({ transport }) => transport)).toEqual(['tab'])
     tab.failsToStart = true
-    await expect(new CompositeNetwork([broken, tab]).start(silent)).rejects.toThrow('no webrtc')
+    await expect(new CompositeNetwork([broken, tab]).start(defaultHandlers)).rejects.toThrow('no webrtc')
   })
 })

@@ -14,9 +14,9 @@ const MAX_SEEN_MESSAGES = 4096
  * The record for one message content: the verdict of each delivery in order, and the number of
  * deliveries by each adapter.
  */
-interface Seen {
+interface SeenMessage {
   verdicts: Promise<Verdict>[]
-  brought: number[]
+  deliveryCounts: number[]
 }
 
 /**
@@ -30,7 +30,7 @@ interface Seen {
 export class CompositeNetwork implements Network {
   readonly peerId: PeerId
   readonly #networks: readonly Network[]
-  readonly #seen = new Map<string, Seen>()
+  readonly #seen = new Map<string, SeenMessage>()
   #running: Network[] = []
 
   /**
@@ -66,22 +66,22 @@ export class CompositeNetwork implements Network {
   }
 
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    const candidates = this.#bestFirst(peer)
-    const end = Date.now() + timeoutMs
-    let last = new RequestError('unreachable', `no link to ${peer}`)
+    const candidates = this.#adaptersByPreference(peer)
+    const deadline = Date.now() + timeoutMs
+    let lastError = new RequestError('unreachable', `no link to ${peer}`)
     for (const [index, network] of candidates.entries()) {
       // Split the remaining time evenly, so that a dead first link leaves time for the next one.
-      const share = (end - Date.now()) / (candidates.length - index)
-      if (share <= 0) break
+      const attemptTimeoutMs = (deadline - Date.now()) / (candidates.length - index)
+      if (attemptTimeoutMs <= 0) break
       try {
-        return await network.request(peer, bytes, share)
+        return await network.request(peer, bytes, attemptTimeoutMs)
       } catch (error) {
         if (!(error instanceof RequestError)) throw error
-        last = error
+        lastError = error
         if (error.code === 'refused' || error.code === 'too-large') break
       }
     }
-    throw last
+    throw lastError
   }
 
   links(): PeerLink[] {
@@ -114,7 +114,7 @@ export class CompositeNetwork implements Network {
 
   #handlersOf(index: number, handlers: NetworkHandlers): NetworkHandlers {
     return {
-      onGossip: (from, topic, bytes) => this.#once(index, topic, bytes, () => handlers.onGossip(from, topic, bytes)),
+      onGossip: (from, topic, bytes) => this.#deliverOnce(index, topic, bytes, () => handlers.onGossip(from, topic, bytes)),
       onRequest: (from, bytes) => handlers.onRequest(from, bytes),
       onLinks: () => handlers.onLinks(this.links())
     }
@@ -125,18 +125,18 @@ export class CompositeNetwork implements Network {
    * another. Counting, instead of dropping everything seen before, lets deliberate resends through
    * (R7). Each adapter already drops its own duplicates.
    */
-  #once(index: number, topic: Topic, bytes: Uint8Array, judge: () => Promise<Verdict>): Promise<Verdict> {
+  #deliverOnce(index: number, topic: Topic, bytes: Uint8Array, validate: () => Promise<Verdict>): Promise<Verdict> {
     const key = `${topic} ${toHex(sha256(bytes))}`
-    const seen = this.#seen.get(key) ?? { verdicts: [], brought: this.#networks.map(() => 0) }
-    const delivery = seen.brought[index]!++
-    const verdict = (seen.verdicts[delivery] ??= judge())
+    const seen = this.#seen.get(key) ?? { verdicts: [], deliveryCounts: this.#networks.map(() => 0) }
+    const delivery = seen.deliveryCounts[index]!++
+    const verdict = (seen.verdicts[delivery] ??= validate())
     this.#seen.delete(key)
     this.#seen.set(key, seen)
     if (this.#seen.size > MAX_SEEN_MESSAGES) this.#seen.delete(this.#seen.keys().next().value!)
     return verdict
   }
 
-  #bestFirst(peer: PeerId): Network[] {
+  #adaptersByPreference(peer: PeerId): Network[] {
     const ranked = this.#running.flatMap(network => {
       const best = network
         .links()

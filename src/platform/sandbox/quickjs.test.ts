@@ -4,16 +4,16 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
 import type { ScriptRun, ScriptView } from '../../agent/script/view'
 import { EXAMPLES } from '../../agent/config/presets'
-import { admitDecision } from '../../agent/script/decision'
+import { validateDecision } from '../../agent/script/decision'
 import { personalityOf } from '../../core/taste/personalities'
 import { systemClock } from '../systemClock'
 import { FUEL, openSandbox } from './quickjs'
 import { ScriptHost } from './scriptHost'
 import type { SandboxWorker } from './scriptHost'
-import { HOSTILE } from './testing/hostile'
+import { HOSTILE_SCRIPTS } from './testing/hostile'
 
 /** Longer than the limit in a tab, so that a busy machine does not get a harmless script killed. */
-const PATIENCE_MS = 2000
+const TIME_LIMIT_MS = 2000
 
 const ME = { key: 'aa'.repeat(32), name: 'Moth', balance: 5000, active: true, blocksMade: 1, missed: 0 }
 const VIEW: ScriptView = {
@@ -35,10 +35,10 @@ const VIEW: ScriptView = {
 /**
  * Node 20 cannot start a worker thread from a TypeScript file, but a running thread can load one.
  */
-const START = `import('tsx/esm/api').then(tsx => { tsx.register(); return import(${JSON.stringify(new URL('./testing/thread.ts', import.meta.url).href)}) })`
+const THREAD_BOOTSTRAP = `import('tsx/esm/api').then(tsx => { tsx.register(); return import(${JSON.stringify(new URL('./testing/thread.ts', import.meta.url).href)}) })`
 
-function thread(): SandboxWorker {
-  const worker = new Worker(START, { eval: true })
+function spawnThread(): SandboxWorker {
+  const worker = new Worker(THREAD_BOOTSTRAP, { eval: true })
   return {
     post: job => worker.postMessage(job),
     onNote: handler => void worker.on('message', handler),
@@ -47,12 +47,12 @@ function thread(): SandboxWorker {
   }
 }
 
-const good = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown => (run.result.ok ? JSON.parse(run.result.json) : run.result)
+const resultOf = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown => (run.result.ok ? JSON.parse(run.result.json) : run.result)
 
 describe('a script call', () => {
   it('receives the view and returns plain data', async () => {
     const sandbox = await openSandbox()
-    expect(good(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))).toEqual({ produce: true, note: 'Moth' })
+    expect(resultOf(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))).toEqual({ produce: true, note: 'Moth' })
   })
 
   it('is deterministic for a given head, including Math.random, and differs for another head', async () => {
@@ -60,13 +60,13 @@ describe('a script call', () => {
     const source = 'let n = 0; function decide() { return { produce: true, memory: [++n, Math.random(), Math.random()] } }'
     const [first, again] = [sandbox.run(source, VIEW), sandbox.run(source, VIEW)]
     expect(again).toEqual(first)
-    expect(good(sandbox.run(source, { ...VIEW, head: { ...VIEW.head, hash: 'cd'.repeat(32) } }))).not.toEqual(good(first))
+    expect(resultOf(sandbox.run(source, { ...VIEW, head: { ...VIEW.head, hash: 'cd'.repeat(32) } }))).not.toEqual(resultOf(first))
   })
 
   it('leaves no state behind for the next call', async () => {
     const sandbox = await openSandbox()
     sandbox.run('globalThis.left = 1; Object.prototype.left = 1; function decide() { return { produce: true } }', VIEW)
-    expect(good(sandbox.run('function decide() { return { produce: typeof left === "undefined" && {}.left === undefined } }', VIEW))).toEqual({ produce: true })
+    expect(resultOf(sandbox.run('function decide() { return { produce: typeof left === "undefined" && {}.left === undefined } }', VIEW))).toEqual({ produce: true })
   })
 
   it('measures fuel and memory', async () => {
@@ -99,15 +99,15 @@ describe('a script call', () => {
 
 describe('the memory limit', () => {
   const MIB = 1024 * 1024
-  const holding = (count: number, item: string): string =>
+  const scriptRetaining = (count: number, item: string): string =>
     `function decide() { const kept = []; for (let i = 0; i < ${count}; i++) kept.push(${item}); return kept.length }`
   const OUT_OF_MEMORY = { ok: false, code: 'out-of-memory', message: expect.stringContaining('more than its 8 MiB') }
   const FILL = 'for (;;) kept = { kept, more: [1, 2, 3] }'
   const GREEDY = [
-    ['many small objects', holding(300_000, '{ i }')],
-    ['many strings', holding(200, '"x".repeat(100_000) + i')],
-    ['many arrays', holding(200, 'new Array(10_000).fill(i)')],
-    ['many buffers', holding(200, `new Uint8Array(${MIB})`)],
+    ['many small objects', scriptRetaining(300_000, '{ i }')],
+    ['many strings', scriptRetaining(200, '"x".repeat(100_000) + i')],
+    ['many arrays', scriptRetaining(200, 'new Array(10_000).fill(i)')],
+    ['many buffers', scriptRetaining(200, `new Uint8Array(${MIB})`)],
     ['one growing array', 'function decide() { const kept = []; for (;;) kept.push(1, 2, 3, 4, 5, 6, 7, 8) }'],
     ['one growing map', 'function decide() { const kept = new Map(); for (let i = 0; ; i++) kept.set(i, "v" + i) }'],
     ['one large string', `function decide() { return "x".repeat(${9 * MIB}).length }`],
@@ -120,22 +120,22 @@ describe('the memory limit', () => {
   it.each(GREEDY)('stops %s and leaves the whole heap to the next script', async (_name, source) => {
     const sandbox = await openSandbox()
     expect(sandbox.run(source, VIEW)).toMatchObject({ result: OUT_OF_MEMORY, memoryBytes: SCRIPT_MEMORY_BYTES })
-    expect(good(sandbox.run(holding(30, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(30)
+    expect(resultOf(sandbox.run(scriptRetaining(30, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(30)
   })
 
   it('is between 7.75 and 8 MiB of data', async () => {
     const sandbox = await openSandbox()
-    expect(good(sandbox.run(holding(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
-    expect(sandbox.run(holding(32, `new ArrayBuffer(${MIB / 4})`), VIEW).result).toMatchObject(OUT_OF_MEMORY)
+    expect(resultOf(sandbox.run(scriptRetaining(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
+    expect(sandbox.run(scriptRetaining(32, `new ArrayBuffer(${MIB / 4})`), VIEW).result).toMatchObject(OUT_OF_MEMORY)
   })
 
   it('does not shrink over many calls, even if they leak memory', async () => {
     const sandbox = await openSandbox()
-    const littering = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
+    const leakyScript = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
       function decide() { Promise.resolve(new ArrayBuffer(${3 * MIB})).then(() => {}); return true }`
-    for (let call = 0; call < 30; call++) expect(good(sandbox.run(littering, VIEW))).toBe(true)
+    for (let call = 0; call < 30; call++) expect(resultOf(sandbox.run(leakyScript, VIEW))).toBe(true)
     for (const [, source] of [...GREEDY, ...GREEDY]) expect(sandbox.run(source!, VIEW).result).toMatchObject(OUT_OF_MEMORY)
-    expect(good(sandbox.run(holding(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
+    expect(resultOf(sandbox.run(scriptRetaining(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
   })
 
   it('reports the line of a single allocation that is too large', async () => {
@@ -148,7 +148,7 @@ describe('the example scripts', () => {
   const bounds = { personality: personalityOf('lawful'), spendLeft: 500 }
   const others = ['bb', 'cc'].map(key => ({ ...ME, key: key.repeat(32), name: key, blocksMade: 3 }))
   const opinions = [false, true].map(approves => ({ height: 6, maker: ME.key, judge: others[0]!.key, approves, score: approves ? 10 : -10 }))
-  const moments: Partial<ScriptView>[] = [
+  const viewOverrides: Partial<ScriptView>[] = [
     {},
     { agents: [ME, ...others], height: 20 },
     { opinions, turn: null },
@@ -183,26 +183,26 @@ describe('the example scripts', () => {
     const source = readFileSync(new URL(`../../../public/agents/${name}.js`, import.meta.url), 'utf8')
     const sandbox = await openSandbox()
     let memory: unknown = null
-    for (const moment of [...moments, ...moments]) {
-      const view = { ...VIEW, ...moment, limits: { ...VIEW.limits, spendLeft: bounds.spendLeft }, memory }
-      const { result, fuelMilli } = sandbox.run(source, view)
-      const decision = result.ok ? admitDecision(result.json, bounds) : result
+    for (const override of [...viewOverrides, ...viewOverrides]) {
+      const view = { ...VIEW, ...override, limits: { ...VIEW.limits, spendLeft: bounds.spendLeft }, memory }
+      const { result, fuelMilli: fuelPermille } = sandbox.run(source, view)
+      const decision = result.ok ? validateDecision(result.json, bounds) : result
       expect(decision).toMatchObject({ ok: true })
-      expect(fuelMilli).toBeLessThan(100)
+      expect(fuelPermille).toBeLessThan(100)
       if (decision.ok) memory = decision.value.memory === null ? null : JSON.parse(decision.value.memory)
     }
   })
 })
 
 describe('hostile scripts in a worker thread', () => {
-  const host = new ScriptHost(thread, systemClock, PATIENCE_MS)
+  const host = new ScriptHost(spawnThread, systemClock, TIME_LIMIT_MS)
   afterAll(() => host.stop())
 
-  it.each(HOSTILE)('$name', async ({ source, ends }) => {
+  it.each(HOSTILE_SCRIPTS)('$name', async ({ source, outcomes }) => {
     const run = await host.run(source, VIEW)
-    expect(ends).toContain(run.result.ok ? 'decides' : run.result.code)
+    expect(outcomes).toContain(run.result.ok ? 'decides' : run.result.code)
     // The hostile script must not affect the next one.
-    expect(good(await host.run('function decide() { return { produce: true } }', VIEW))).toEqual({ produce: true })
+    expect(resultOf(await host.run('function decide() { return { produce: true } }', VIEW))).toEqual({ produce: true })
   })
 
   it('enforces the memory limit in the thread', async () => {
@@ -211,7 +211,7 @@ describe('hostile scripts in a worker thread', () => {
   })
 
   it('exposes no host globals to a script', async () => {
-    const escape = HOSTILE.find(({ name }) => name === 'constructor escape')!
-    expect(good(await host.run(escape.source, VIEW))).toEqual({ produce: true, note: '' })
+    const escape = HOSTILE_SCRIPTS.find(({ name }) => name === 'constructor escape')!
+    expect(resultOf(await host.run(escape.source, VIEW))).toEqual({ produce: true, note: '' })
   })
 })

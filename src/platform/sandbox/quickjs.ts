@@ -107,27 +107,27 @@ const PRELUDE = `(() => {
   }
 })()`
 
-interface Meter {
+interface FuelMeter {
   used: number
 }
 
 function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: string, view: ScriptView): SandboxRun {
   const runtime = module.newRuntime()
-  const meter: Meter = { used: 0 }
-  const fuelMilli = (): number => Math.min(1000, Math.floor((1000 * meter.used) / FUEL))
+  const meter: FuelMeter = { used: 0 }
+  const fuelPermille = (): number => Math.min(1000, Math.floor((1000 * meter.used) / FUEL))
   // This only bounds one allocation, but unlike an exhausted memory it reports the script's line.
   runtime.setMemoryLimit(SCRIPT_MEMORY_BYTES)
   runtime.setMaxStackSize(STACK_BYTES)
   runtime.setInterruptHandler(() => ++meter.used > FUEL || memory.isExhausted())
   const context = runtime.newContext({ intrinsics: INTRINSICS })
   try {
-    const result = callIn(context, meter, source, view)
+    const result = callDecide(context, meter, source, view)
     const isFull = memory.isExhausted() || (!result.ok && result.code === 'out-of-memory')
-    const memoryBytes = isFull ? SCRIPT_MEMORY_BYTES : heapOf(runtime, context)
+    const memoryBytes = isFull ? SCRIPT_MEMORY_BYTES : heapBytesOf(runtime, context)
     if (!memory.isExhausted()) {
       context.dispose()
       runtime.dispose()
-      return { result, fuelMilli: fuelMilli(), memoryBytes }
+      return { result, fuelMilli: fuelPermille(), memoryBytes }
     }
   } catch (error) {
     if (!memory.isExhausted()) throw error
@@ -135,10 +135,10 @@ function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: strin
   // After a failed allocation QuickJS may leak objects, and disposing its runtime then aborts.
   // Restoring the memory discards the runtime without running any of its code.
   memory.restore()
-  return { result: { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line: null }, fuelMilli: fuelMilli(), memoryBytes: SCRIPT_MEMORY_BYTES }
+  return { result: { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line: null }, fuelMilli: fuelPermille(), memoryBytes: SCRIPT_MEMORY_BYTES }
 }
 
-function heapOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
+function heapBytesOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
   const usage = runtime.computeMemoryUsage()
   const size = context.getProp(usage, 'memory_used_size')
   const bytes = context.getNumber(size)
@@ -147,7 +147,7 @@ function heapOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
   return bytes
 }
 
-function callIn(context: QuickJSContext, meter: Meter, source: string, view: ScriptView): ScriptRun['result'] {
+function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, view: ScriptView): ScriptRun['result'] {
   const owned: QuickJSHandle[] = []
   const own = (handle: QuickJSHandle): QuickJSHandle => {
     owned.push(handle)
@@ -189,15 +189,15 @@ function callIn(context: QuickJSContext, meter: Meter, source: string, view: Scr
  * @param defaultCode the code to use unless the script ran out of fuel or memory. 'syntax' becomes
  *   'threw' if the error thrown during loading is not a `SyntaxError`.
  */
-function failureOf(context: QuickJSContext, meter: Meter, error: QuickJSHandle, otherwise: 'syntax' | 'threw'): ScriptRun['result'] {
+function failureOf(context: QuickJSContext, meter: FuelMeter, error: QuickJSHandle, defaultCode: 'syntax' | 'threw'): ScriptRun['result'] {
   // Check the fuel first, because reading the error's properties can run the script's getters.
   if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'The script ran out of fuel: it took too many steps for one decision.', line: null }
-  const name = textOf(context, error, 'name')
-  const message = textOf(context, error, 'message')
-  const line = lineIn(textOf(context, error, 'stack'))
+  const name = readStringProperty(context, error, 'name')
+  const message = readStringProperty(context, error, 'message')
+  const line = scriptLineOf(readStringProperty(context, error, 'stack'))
   if (name === 'InternalError' && message === 'out of memory') return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
   if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'The script ran out of fuel: it took too many steps for one decision.', line }
-  const code: ScriptFailure = otherwise === 'syntax' && name !== 'SyntaxError' ? 'threw' : otherwise
+  const code: ScriptFailure = defaultCode === 'syntax' && name !== 'SyntaxError' ? 'threw' : defaultCode
   return { ok: false, code, message: `${name === '' ? 'The script threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`, line }
 }
 
@@ -205,7 +205,7 @@ function failureOf(context: QuickJSContext, meter: Meter, error: QuickJSHandle, 
  * Reads a property of a value that the script threw, or returns '' if it is not a string. Getters
  * run on the remaining fuel.
  */
-function textOf(context: QuickJSContext, from: QuickJSHandle, key: string): string {
+function readStringProperty(context: QuickJSContext, from: QuickJSHandle, key: string): string {
   if (context.typeof(from) === 'string') return key === 'message' ? context.getString(from) : ''
   if (context.typeof(from) !== 'object') return ''
   const result = context.evalCode(
@@ -226,7 +226,7 @@ function textOf(context: QuickJSContext, from: QuickJSHandle, key: string): stri
   return text
 }
 
-function lineIn(stack: string): number | null {
+function scriptLineOf(stack: string): number | null {
   const found = /script\.js:(\d+)/.exec(stack)
   return found === null ? null : Number(found[1])
 }

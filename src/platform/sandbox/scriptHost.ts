@@ -7,41 +7,41 @@ import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/vi
 import type { Clock } from '../../node/clock'
 import type { ScriptRunner } from '../../node/ports'
 import type { SandboxRun } from './quickjs'
-import type { SandboxJob, SandboxNote } from './serve'
+import type { SandboxJob, SandboxMessage } from './serve'
 
 /**
  * Time limit of one script call on a fast device: six times as long as a plain loop takes to use up
  * its fuel on a laptop.
  */
-const MIN_WALL_MS = 350
+const MIN_TIME_LIMIT_MS = 350
 /**
  * Time limit of one script call on the slowest device: it bounds the processor time that a hostile
  * script can waste per block.
  */
-const MAX_WALL_MS = 3000
+const MAX_TIME_LIMIT_MS = 3000
 /**
  * Time limit of one script call, in multiples of the interpreter's warm-up on this device: the
  * warm-up is a typical script on a cold interpreter.
  */
-const WALL_PER_WARM_UP = 10
+const TIME_LIMIT_PER_WARM_UP = 10
 /**
  * Consecutive timers that make up the time limit: a stall of this thread or a suspended device then
  * costs a script only one of them.
  */
-const WALL_SLICES = 5
+const TIME_LIMIT_SLICES = 5
 /** Time allowed for loading the interpreter, enough for half a megabyte on a slow connection. */
-const LOAD_MS = 20_000
+const LOAD_TIMEOUT_MS = 20_000
 
 /** The part of a worker's interface that `ScriptHost` needs. */
 export interface SandboxWorker {
   post(job: SandboxJob): void
   /** Called once, before the first job. */
-  onNote(handler: (note: SandboxNote) => void): void
+  onNote(handler: (note: SandboxMessage) => void): void
   onError(handler: (message: string) => void): void
   terminate(): void
 }
 
-interface Open {
+interface ActiveWorker {
   worker: SandboxWorker
   /** Resolves to the time limit of its calls. Stays pending if the worker fails to load. */
   ready: Promise<number>
@@ -49,72 +49,72 @@ interface Open {
 }
 
 export class ScriptHost implements ScriptRunner {
-  #open: Open | null = null
+  #active: ActiveWorker | null = null
   #nextId = 1
   /** Resolves the call in progress and then resets itself to null. */
   #settle: ((run: ScriptRun) => void) | null = null
   /** Handles the worker's result for the posted job. */
-  #answer: ((id: number, run: SandboxRun) => void) | null = null
+  #onResult: ((id: number, run: SandboxRun) => void) | null = null
 
   /** @param minTimeLimitMs the time limit on a fast device */
   constructor(
     readonly spawn: () => SandboxWorker,
     readonly clock: Clock,
-    readonly minWallMs = MIN_WALL_MS
+    readonly minTimeLimitMs = MIN_TIME_LIMIT_MS
   ) {}
 
   /** Runs one call at a time. A call made while another is in progress fails with 'unavailable'. */
   async run(source: string, view: ScriptView): Promise<ScriptRun> {
-    if (this.#settle !== null) return failed('unavailable', 'The sandbox is busy with another call.', 0)
+    if (this.#settle !== null) return failedRun('unavailable', 'The sandbox is busy with another call.', 0)
     return new Promise(resolve => {
       this.#settle = run => {
         this.#settle = null
         resolve(run)
       }
-      this.#begin({ id: this.#nextId++, source, view }).catch((error: unknown) => this.#failToLoad(error instanceof Error ? error.message : String(error)))
+      this.#postJob({ id: this.#nextId++, source, view }).catch((error: unknown) => this.#failToLoad(error instanceof Error ? error.message : String(error)))
     })
   }
 
-  async #begin(job: SandboxJob): Promise<void> {
-    const open = (this.#open ??= this.#start())
-    const limitMs = await open.ready
+  async #postJob(job: SandboxJob): Promise<void> {
+    const active = (this.#active ??= this.#startWorker())
+    const limitMs = await active.ready
     // If the host was stopped while the worker was loading, the call has already been resolved.
-    if (this.#settle === null || open !== this.#open) return
+    if (this.#settle === null || active !== this.#active) return
     const startedAt = this.clock.now()
     const message = `The script was stopped: it made no decision within ${limitMs} ms. Look for an endless loop, or do less work per call.`
     let cancel: () => void
     const wait = (slices: number): void => {
-      if (slices === 0) this.#end('killed', message, this.clock.now() - startedAt)
-      else cancel = this.clock.after(limitMs / WALL_SLICES, () => wait(slices - 1))
+      if (slices === 0) this.#terminate('killed', message, this.clock.now() - startedAt)
+      else cancel = this.clock.after(limitMs / TIME_LIMIT_SLICES, () => wait(slices - 1))
     }
-    wait(WALL_SLICES)
+    wait(TIME_LIMIT_SLICES)
     const settle = this.#settle
     this.#settle = run => {
       cancel()
       settle(run)
     }
-    this.#answer = (id, run) => {
+    this.#onResult = (id, run) => {
       if (id === job.id) this.#settle?.({ ...run, wallMs: this.clock.now() - startedAt })
     }
-    open.worker.post(job)
+    active.worker.post(job)
   }
 
-  #start(): Open {
+  #startWorker(): ActiveWorker {
     const worker = this.spawn()
-    const cancelLoadTimer = this.clock.after(LOAD_MS, () => this.#failToLoad(`it was not ready within ${LOAD_MS / 1000} s`))
+    const cancelLoadTimer = this.clock.after(LOAD_TIMEOUT_MS, () => this.#failToLoad(`it was not ready within ${LOAD_TIMEOUT_MS / 1000} s`))
     let isReady = false
     const fail = (message: string): void => {
-      if (this.#open?.worker !== worker) return
-      if (isReady) this.#end('killed', `The script crashed the interpreter (${message}). Look for very deep recursion or nesting.`, 0)
+      if (this.#active?.worker !== worker) return
+      if (isReady) this.#terminate('killed', `The script crashed the interpreter (${message}). Look for very deep recursion or nesting.`, 0)
       else this.#failToLoad(message)
     }
     const ready = new Promise<number>(resolve => {
       worker.onNote(note => {
-        if (note.type === 'done') return this.#answer?.(note.id, note.run)
+        if (note.type === 'done') return this.#onResult?.(note.id, note.run)
         if (note.type === 'failed') return fail(note.message)
         isReady = true
         cancelLoadTimer()
-        resolve(Math.max(this.minWallMs, Math.min(MAX_WALL_MS, Math.round(WALL_PER_WARM_UP * note.warmUpMs))))
+        resolve(Math.max(this.minTimeLimitMs, Math.min(MAX_TIME_LIMIT_MS, Math.round(TIME_LIMIT_PER_WARM_UP * note.warmUpMs))))
       })
     })
     worker.onError(fail)
@@ -122,21 +122,21 @@ export class ScriptHost implements ScriptRunner {
   }
 
   #failToLoad(reason: string): void {
-    this.#end('unavailable', `The sandbox could not be loaded: ${reason}.`, 0)
+    this.#terminate('unavailable', `The sandbox could not be loaded: ${reason}.`, 0)
   }
 
-  #end(code: ScriptFailure, message: string, wallMs: number): void {
-    this.#open?.cancelLoadTimer()
-    this.#open?.worker.terminate()
-    this.#open = null
-    this.#settle?.(failed(code, message, wallMs))
+  #terminate(code: ScriptFailure, message: string, wallMs: number): void {
+    this.#active?.cancelLoadTimer()
+    this.#active?.worker.terminate()
+    this.#active = null
+    this.#settle?.(failedRun(code, message, wallMs))
   }
 
   stop(): void {
-    this.#end('unavailable', 'The sandbox was stopped.', 0)
+    this.#terminate('unavailable', 'The sandbox was stopped.', 0)
   }
 }
 
-function failed(code: ScriptFailure, message: string, wallMs: number): ScriptRun {
+function failedRun(code: ScriptFailure, message: string, wallMs: number): ScriptRun {
   return { result: { ok: false, code, message, line: null }, fuelMilli: code === 'killed' ? 1000 : 0, memoryBytes: 0, wallMs }
 }

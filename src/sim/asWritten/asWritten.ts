@@ -10,16 +10,16 @@ import type { Simulation, SimObserver, SimPlatform } from '../simulation'
  * Called for each simulation that a rule is about to start.
  * @returns an observer for that simulation, or null to ignore it
  */
-export type Onlooker = (simulation: () => Simulation) => SimObserver | null
+export type ObserverFactory = (simulation: () => Simulation) => SimObserver | null
 
 /**
  * The environment of a run: the host platform, optionally a shipped family to use instead of the
  * plain one, and optionally an observer.
  */
-export type Stage = SimPlatform & { readonly family?: string; readonly onlooker?: Onlooker }
+export type TrialEnvironment = SimPlatform & { readonly family?: string; readonly createObserver?: ObserverFactory }
 
 /** The values that a run measured. All are integers, except percentages. */
-export type Figures = Readonly<Record<string, number>>
+export type Measurements = Readonly<Record<string, number>>
 
 /** Describes how to display one measurement. */
 export interface Measure {
@@ -30,7 +30,7 @@ export interface Measure {
 }
 
 export interface Outcome {
-  figures: Figures
+  measurements: Measurements
   /** Whether the rule's characteristic failure occurred. */
   failed: boolean
   /** The first invariant violation with its details (see checkers.ts), or null. */
@@ -40,15 +40,15 @@ export interface Outcome {
 /** The family whose original design had the rule, or `all` for a rule of the core protocol. */
 export type Origin = 'chaos' | 'midnight' | 'spacetime' | 'vision' | 'all'
 
-export interface AsWritten {
+export interface FlawedRule {
   id: string
   family: Origin
   /** The flawed rule in one sentence. Shown to students. */
-  seedRule: string
+  flawedRule: string
   /** The sound replacement in one sentence. Shown to students. */
   soundRule: string
   /** What goes wrong under the flawed rule. Shown to students. */
-  seen: string
+  symptom: string
   /** A simulator seed that reproduces the failure. */
   storedSeed: number
   /**
@@ -59,28 +59,28 @@ export interface AsWritten {
   shipped: Readonly<Record<string, number>>
   /** Keyed by measurement name, in display order. */
   measures: Readonly<Record<string, Measure>>
-  run(soundRule: boolean, seed: number, stage: Stage): Outcome
+  run(isSound: boolean, seed: number, environment: TrialEnvironment): Outcome
 }
 
 /**
  * Defines a flawed rule, and lets the compiler check that `measures` matches the measurements that
  * `run` returns.
  */
-export function asWritten<F extends Figures>(
-  entry: Omit<AsWritten, 'measures' | 'run' | 'shipped'> & {
-    shipped?: AsWritten['shipped']
+export function defineFlawedRule<F extends Measurements>(
+  definition: Omit<FlawedRule, 'measures' | 'run' | 'shipped'> & {
+    shipped?: FlawedRule['shipped']
     measures: Readonly<Record<keyof F & string, Measure>>
-    run: (soundRule: boolean, seed: number, stage: Stage) => { figures: F; violation: string | null }
-    failed: (figures: F) => boolean
+    run: (isSound: boolean, seed: number, environment: TrialEnvironment) => { measurements: F; violation: string | null }
+    failed: (measurements: F) => boolean
   }
-): AsWritten {
-  const { run, failed, shipped = {}, ...rest } = entry
+): FlawedRule {
+  const { run, failed, shipped = {}, ...description } = definition
   return {
-    ...rest,
+    ...description,
     shipped,
-    run(soundRule, seed, stage) {
-      const { figures, violation } = run(soundRule, seed, stage)
-      return { figures, failed: failed(figures), violation }
+    run(isSound, seed, environment) {
+      const { measurements, violation } = run(isSound, seed, environment)
+      return { measurements, failed: failed(measurements), violation }
     }
   }
 }

@@ -18,30 +18,30 @@ import type { RoundsArguments } from './rules'
  * the variants are scored as empty blocks.
  * @param score The grinder picks the variant with the lowest score, compared as bytes.
  */
-export function grinding(grinder: Signer, variants: number, worth: (header: Header, rules: ChainRules) => Uint8Array): typeof RankedRounds {
+export function grindingRounds(grinder: Signer, variants: number, score: (header: Header, rules: ChainRules) => Uint8Array): typeof RankedRounds {
   return class extends RankedRounds {
-    readonly #grinds: boolean
+    readonly #isGrinder: boolean
 
     constructor(...args: RoundsArguments) {
       super(...args)
-      this.#grinds = equalBytes(args[1].self, grinder.publicKey)
+      this.#isGrinder = equalBytes(args[1].self, grinder.publicKey)
     }
 
     override advance(now: number): { actions: ConsensusAction[]; wakeAt: number } {
       const { actions, wakeAt } = super.advance(now)
-      if (!this.#grinds) return { actions, wakeAt }
-      return { wakeAt, actions: actions.map(action => (action.do === 'propose' ? { ...action, turn: this.#best(action.parent, action.turn, now) } : action)) }
+      if (!this.#isGrinder) return { actions, wakeAt }
+      return { wakeAt, actions: actions.map(action => (action.do === 'propose' ? { ...action, turn: this.#grind(action.parent, action.turn, now) } : action)) }
     }
 
     /** Varies only the claim, which changes the block hash without requiring re-execution. */
-    #best(parent: BlockEntry, turn: Turn, now: number): Turn {
+    #grind(parent: BlockEntry, turn: Turn, now: number): Turn {
       const { rules } = this.tree
       const timestamp = rules.familyOf(parent.state!).timestamp(parent.state!, turn, now)
       const { header } = buildBlock(rules, parent.state!, parent.hashBytes, grinder, turn, timestamp, [])
-      let best = { value: worth(header, rules), claim: turn.claim }
+      let best = { value: score(header, rules), claim: turn.claim }
       for (let i = 1; i < variants; i++) {
         const claim = u32le(i)
-        const value = worth({ ...header, claim }, rules)
+        const value = score({ ...header, claim }, rules)
         if (compareBytes(value, best.value) < 0) best = { value, claim }
       }
       return { ...turn, claim: best.claim }

@@ -1,12 +1,12 @@
 /** All flawed rules, in the order of the table in docs/PROTOCOL.md. */
-import type { AsWritten } from './asWritten'
-import { approvesInvalid, vetoForEver } from './chaos'
+import type { FlawedRule } from './asWritten'
+import { approvesInvalid, unlimitedVeto } from './chaos'
 import { leaderOnly, lowestBlockHash, ownBlockOnly, receivedVotesOnly, revoteWithoutLock, tallyAllHashes } from './midnight'
 import { votesNotPersisted } from './shared'
 import { challengeIsBlockHash, challengeOnlyFromBlocks, plotNotBound } from './spacetime'
 import { heightTriedOnce, localPool, rerollsWithReplacement, slotFromNotice } from './vision'
 
-export const AS_WRITTEN: readonly AsWritten[] = [
+export const FLAWED_RULES: readonly FlawedRule[] = [
   ownBlockOnly,
   lowestBlockHash,
   leaderOnly,
@@ -22,5 +22,5 @@ export const AS_WRITTEN: readonly AsWritten[] = [
   plotNotBound,
   votesNotPersisted,
   approvesInvalid,
-  vetoForEver
+  unlimitedVeto
 ]

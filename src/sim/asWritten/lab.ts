@@ -12,11 +12,11 @@ import type { ChainConfig, Genesis } from '../../core/schema'
 import type { FaultPlan } from '../faultPlan'
 import { MODEL_VRF } from '../modelVrf'
 import { STATE_VERSION } from '../../core/state/version'
-import { CALM, STANDARD } from '../scenario'
+import { FAULT_FREE, STANDARD } from '../scenario'
 import type { Mutant, Scenario } from '../scenario'
 import { SIM_EPOCH_MS } from '../simGenesis'
 import { Simulation } from '../simulation'
-import type { Stage } from './asWritten'
+import type { TrialEnvironment } from './asWritten'
 import { parallelFamily } from './labFamily'
 import { Violation } from '../violation'
 import type { Invariant } from '../violation'
@@ -25,7 +25,7 @@ import type { Invariant } from '../violation'
  * The participants of a trial. Keys are indexed by node number, so that a rule can assign roles to
  * nodes.
  */
-export interface Room {
+export interface TrialRoom {
   readonly signers: readonly Signer[]
   readonly genesis: Genesis
   /** Returns the node number, or -1 if the key is not a founder's. */
@@ -34,10 +34,10 @@ export interface Room {
    * The family on which a rule of the core protocol is tested: a shipped family, or the plain
    * family with parallel proposals.
    */
-  readonly stage: Family
+  readonly baseFamily: Family
 }
 
-export interface LabSetup {
+export interface TrialSetup {
   seed: number
   nodes: number
   /**
@@ -46,16 +46,16 @@ export interface LabSetup {
    */
   endsAtFork?: boolean
   /** Creates the family that all nodes and the checkers use. */
-  family: (config: ChainConfig, genesis: Genesis, room: Room) => Family
+  family: (config: ChainConfig, genesis: Genesis, room: TrialRoom) => Family
   /** Replaces the consensus rounds. Called once, when the keys are known. */
-  rounds?: (room: Room) => typeof RankedRounds
+  rounds?: (room: TrialRoom) => typeof RankedRounds
   mutant?: Omit<Mutant, 'name' | 'breaks' | 'finds' | 'rounds'>
   scenario?: Partial<Scenario>
   /** An explicit fault plan, used instead of the plan derived from the scenario and seed. */
   plan?: FaultPlan
 }
 
-interface Final {
+interface FinalEvent {
   node: number
   height: number
   hash: string
@@ -65,7 +65,7 @@ interface Final {
   at: number
 }
 
-interface Proposed {
+interface ProposalEvent {
   node: number
   height: number
   hash: string
@@ -75,26 +75,26 @@ interface Proposed {
  * The text of the assertion that halts a node when a quorum finalises a block that conflicts with
  * its final chain. It must match the message in blockTree.ts.
  */
-const REFUSES_FORK = 'finality moves forward along one branch'
+const FORK_ASSERTION_TEXT = 'finality moves forward along one branch'
 
 /**
  * A running trial. Violations are collected instead of ending the run, to show how much damage a
  * flawed rule does.
  */
-export class Lab {
+export class Trial {
   readonly simulation: Simulation
-  readonly finals: Final[] = []
-  readonly proposals: Proposed[] = []
+  readonly finals: FinalEvent[] = []
+  readonly proposals: ProposalEvent[] = []
   readonly violations: Violation[] = []
-  #room: Room | null = null
+  #room: TrialRoom | null = null
   /**
    * The number of nodes that halted because a quorum finalised a block that conflicts with their
    * final chain.
    */
-  refusals = 0
+  forkHalts = 0
   #ended = false
 
-  constructor(setup: LabSetup, { family: shipped, onlooker, ...platform }: Stage) {
+  constructor(setup: TrialSetup, { family: shipped, createObserver, ...platform }: TrialEnvironment) {
     const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/flawedRules', finds: [], ...setup.mutant }
     let signers: readonly Signer[] = []
     const scenario: Scenario = {
@@ -103,7 +103,7 @@ export class Lab {
       // failure.
       rules: STATE_VERSION,
       // Use no faults, no transactions and exact clocks, so that only the rule can cause a failure.
-      ...CALM,
+      ...FAULT_FREE,
       transfersPerMinute: 0,
       socialPerMinute: 0,
       virtualMs: 0,
@@ -118,25 +118,25 @@ export class Lab {
         return setup.scenario?.genesis?.(founders) ?? {}
       },
       familyOf: genesis => {
-        this.#room = roomOf(signers, genesis, shipped)
+        this.#room = createTrialRoom(signers, genesis, shipped)
         mutant.rounds = setup.rounds?.(this.#room)
         const family = setup.family(genesis.config, genesis, this.room)
         return () => family
       }
     }
-    const seen = onlooker?.(() => this.simulation) ?? {}
+    const observer = createObserver?.(() => this.simulation) ?? {}
     this.simulation = new Simulation(
       scenario,
       { vrf: MODEL_VRF, ...platform },
       {
-        ...seen,
+        ...observer,
         violation: violation => {
-          seen.violation?.(violation)
+          observer.violation?.(violation)
           this.violations.push(violation)
           if (setup.endsAtFork === true && violation.invariant === 'S1') throw violation
         },
         event: (node, event, now) => {
-          seen.event?.(node, event, now)
+          observer.event?.(node, event, now)
           if (event.kind === 'final') {
             const { height, hash, rank } = event
             this.finals.push({ node, height, hash, rank, proposer: this.room.indexOf(event.proposer), at: now - SIM_EPOCH_MS })
@@ -148,7 +148,7 @@ export class Lab {
     )
   }
 
-  get room(): Room {
+  get room(): TrialRoom {
     assert(this.#room !== null, 'the room is not available until the simulation has created its genesis')
     return this.#room
   }
@@ -159,9 +159,9 @@ export class Lab {
     try {
       this.simulation.runUntil(SIM_EPOCH_MS + until)
     } catch (error) {
-      const refusesFork = error instanceof Error && error.message.includes(REFUSES_FORK)
-      if (!refusesFork && !(error instanceof Violation)) throw error
-      if (refusesFork) this.refusals++
+      const isForkHalt = error instanceof Error && error.message.includes(FORK_ASSERTION_TEXT)
+      if (!isForkHalt && !(error instanceof Violation)) throw error
+      if (isForkHalt) this.forkHalts++
       this.#ended = true
     }
     return this
@@ -204,8 +204,8 @@ export class Lab {
   }
 
   /** Returns the final chain, taking each height from the first node that finalised it. */
-  chain(): Final[] {
-    const byHeight = new Map<number, Final>()
+  chain(): FinalEvent[] {
+    const byHeight = new Map<number, FinalEvent>()
     for (const final of this.finals) if (!byHeight.has(final.height)) byHeight.set(final.height, final)
     return [...byHeight.values()].sort((a, b) => a.height - b.height)
   }
@@ -224,27 +224,27 @@ export class Lab {
   }
 
   /** Returns the whole seconds since any node last finalised a block. */
-  silentSeconds(): number {
+  stalledSeconds(): number {
     const last = Math.max(0, ...this.finals.map(({ at }) => at))
     return Math.floor((this.simulation.now - SIM_EPOCH_MS - last) / 1000)
   }
 }
 
-export function openLab(setup: LabSetup, stage: Stage): Lab {
-  return new Lab(setup, stage)
+export function startTrial(setup: TrialSetup, environment: TrialEnvironment): Trial {
+  return new Trial(setup, environment)
 }
 
 /** Selects the room's base family unchanged, for testing a rule of the core protocol. */
-export const onStage: LabSetup['family'] = (_config, _genesis, { stage }) => stage
+export const useBaseFamily: TrialSetup['family'] = (_config, _genesis, { baseFamily }) => baseFamily
 
 /** Returns a percentage rounded to one decimal place. */
 export function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.round((1000 * part) / whole) / 10
 }
 
-function roomOf(signers: readonly Signer[], genesis: Genesis, shipped: string | undefined): Room {
+function createTrialRoom(signers: readonly Signer[], genesis: Genesis, shipped: string | undefined): TrialRoom {
   const module = shipped === undefined ? null : familyModule(shipped)
-  const stage = module === null ? parallelFamily(genesis.config, genesis) : module.create(genesis.config, genesis)
-  const places = new Map(signers.map(({ publicKey }, place) => [toHex(publicKey), place]))
-  return { signers, genesis, indexOf: publicKey => places.get(toHex(publicKey)) ?? -1, stage }
+  const baseFamily = module === null ? parallelFamily(genesis.config, genesis) : module.create(genesis.config, genesis)
+  const indexByKey = new Map(signers.map(({ publicKey }, index) => [toHex(publicKey), index]))
+  return { signers, genesis, indexOf: publicKey => indexByKey.get(toHex(publicKey)) ?? -1, baseFamily }
 }

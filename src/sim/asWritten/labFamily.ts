@@ -4,7 +4,7 @@
  */
 import { u32le } from '../../core/bytes'
 import { taggedHash } from '../../core/crypto/hash'
-import { byTicket, checkKnownRank, familyDefaults, NO_CLAIM, perParent, rankIn, slotAfterStart } from '../../core/families/common'
+import { byTicket, checkKnownRank, familyDefaults, NO_CLAIM, cachePerParent, rankIn, slotAfterStart } from '../../core/families/common'
 import type { Family, RankedProposer } from '../../core/families/family'
 import { checkGridTimestamp } from '../../core/families/grid'
 import type { ChainConfig, Genesis } from '../../core/schema'
@@ -14,7 +14,7 @@ import type { WorldState } from '../../core/state/worldState'
  * Ranks agents by tickets that depend only on the beacon and their keys, so a proposer cannot
  * influence the order.
  */
-export function byTicketOf(seed: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
+export function rankByTicket(seed: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
   return agents.map(({ publicKey }) => ({ publicKey, ticket: taggedHash('lab-ticket', seed, publicKey) })).sort(byTicket)
 }
 
@@ -31,9 +31,9 @@ export function rankSeedOf(parent: WorldState): Uint8Array {
 export function plainFamily(
   config: ChainConfig,
   genesis: Genesis,
-  ranking: (parent: WorldState) => RankedProposer[] = parent => byTicketOf(rankSeedOf(parent), parent.agents())
+  ranking: (parent: WorldState) => RankedProposer[] = parent => rankByTicket(rankSeedOf(parent), parent.agents())
 ): Family {
-  const ranked = perParent(ranking)
+  const ranked = cachePerParent(ranking)
   return {
     ...familyDefaults(config, genesis),
     name: 'lab',
@@ -56,7 +56,7 @@ export function parallelFamily(config: ChainConfig, genesis: Genesis): Family {
 }
 
 /** Draws a 32-bit number from the first four bytes of a hash, as the original designs do. */
-export function drawOf(seed: Uint8Array, number: number): number {
-  const hash = taggedHash('lab-draw', u32le(number), seed)
+export function drawUint32(seed: Uint8Array, index: number): number {
+  const hash = taggedHash('lab-draw', u32le(index), seed)
   return ((hash[0]! << 24) | (hash[1]! << 16) | (hash[2]! << 8) | hash[3]!) >>> 0
 }

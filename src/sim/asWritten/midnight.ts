@@ -14,22 +14,22 @@ import type { ChainConfig, Genesis, Header, Vote } from '../../core/schema'
 import { VOTE_FINALISE } from '../../core/schema'
 import { blockHash, networkIdOf } from '../../core/signing'
 import { isQuorum } from '../../core/state/worldState'
-import { asWritten } from './asWritten'
-import { grinding } from './grinding'
-import { onStage, openLab } from './lab'
-import { byTicketOf, plainFamily, rankSeedOf } from './labFamily'
-import { declareFinal, mostVoted, OnePhaseRounds, selfOf, SingleVoteRounds, votersAt, weightOf } from './rules'
+import { defineFlawedRule } from './asWritten'
+import { grindingRounds } from './grinding'
+import { useBaseFamily, startTrial } from './lab'
+import { rankByTicket, plainFamily, rankSeedOf } from './labFamily'
+import { declareFinal, leadingBlock, OnePhaseRounds, selfKeyOf, SingleVoteRounds, votersAt, weightOf } from './rules'
 import type { RoundsArguments } from './rules'
 
 /**
  * Rounds in which a node approves only its own block, and only while that block is the best one.
  */
 class OwnBlockOnly extends RankedRounds {
-  readonly #own: string
+  readonly #selfKey: string
 
   constructor(...args: RoundsArguments) {
     super(...args)
-    this.#own = selfOf(args)
+    this.#selfKey = selfKeyOf(args)
   }
 
   protected override tasteOf(entry: BlockEntry): number {
@@ -37,27 +37,27 @@ class OwnBlockOnly extends RankedRounds {
       .at(entry.height)
       .filter(other => this.tree.stateOf(other) !== null)
       .sort((a, b) => this.compare(a, b))
-    return canonical === entry && toHex(entry.header.proposer) === this.#own ? 0 : Infinity
+    return canonical === entry && toHex(entry.header.proposer) === this.#selfKey ? 0 : Infinity
   }
 }
 
-export const ownBlockOnly = asWritten({
+export const ownBlockOnly = defineFlawedRule({
   id: 'own-block-only',
   family: 'midnight',
-  seedRule: 'A node approves the winning block only if it proposed that block itself.',
+  flawedRule: 'A node approves the winning block only if it proposed that block itself.',
   soundRule: 'A node approves the best-ranked valid block, no matter which node proposed it (R3).',
-  seen: 'Every node proposes a different block, so the winning block gets just one approval, from its own proposer. No block ever becomes final.',
+  symptom: 'Every node proposes a different block, so the winning block gets just one approval, from its own proposer. No block ever becomes final.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
     heights: { label: 'final blocks in 60 s', unit: '', expected: '0' },
     approvals: { label: 'approvals (of 4) for the best block at height 1', unit: '', expected: '1' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab({ seed, nodes: 4, family: onStage, ...(soundRule ? {} : { rounds: () => OwnBlockOnly }) }, platform).runUntil(60_000)
-    const { nodes } = lab.simulation
+  run(isSound, seed, platform) {
+    const trial = startTrial({ seed, nodes: 4, family: useBaseFamily, ...(isSound ? {} : { rounds: () => OwnBlockOnly }) }, platform).runUntil(60_000)
+    const { nodes } = trial.simulation
     const approvals = nodes.flatMap(({ core }) => [...(core.rounds.peek(1)?.notarise.values() ?? [])].map(votes => votes.size))
-    return { figures: { heights: lab.topHeight(), approvals: Math.max(...approvals) }, violation: lab.violation() }
+    return { measurements: { heights: trial.topHeight(), approvals: Math.max(...approvals) }, violation: trial.violation() }
   },
   failed: ({ heights, approvals }) => heights === 0 && approvals === 1
 })
@@ -101,28 +101,28 @@ function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boole
   }
 }
 
-export const lowestBlockHash = asWritten({
+export const lowestBlockHash = defineFlawedRule({
   id: 'lowest-block-hash',
   family: 'midnight',
-  seedRule: 'Every node proposes a block, and the block with the lowest hash wins (option A).',
+  flawedRule: 'Every node proposes a block, and the block with the lowest hash wins (option A).',
   soundRule: 'The lowest hash of the chain’s random beacon and the proposer’s key wins. A proposer can change neither (R1).',
-  seen: `One of ten nodes tries ${VARIANTS} variants of each block, publishes the one with the lowest hash, and almost always wins.`,
+  symptom: `One of ten nodes tries ${VARIANTS} variants of each block, publishes the one with the lowest hash, and almost always wins.`,
   storedSeed: 1,
   measures: {
     share: { label: `blocks won by the node (of 10) that tries ${VARIANTS} variants`, unit: '%', expected: '99 %' },
     heights: { label: 'final blocks in 120 s', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab(
+  run(isSound, seed, platform) {
+    const trial = startTrial(
       {
         seed,
         nodes: 10,
-        family: (config, genesis) => contestFamily(config, genesis, !soundRule),
-        rounds: room => grinding(room.signers[GRINDER]!, VARIANTS, (header, { networkId }) => blockHash(networkId, header))
+        family: (config, genesis) => contestFamily(config, genesis, !isSound),
+        rounds: room => grindingRounds(room.signers[GRINDER]!, VARIANTS, (header, { networkId }) => blockHash(networkId, header))
       },
       platform
     ).runUntil(120_000)
-    return { figures: { share: lab.shareOf(GRINDER), heights: lab.topHeight() }, violation: lab.violation() }
+    return { measurements: { share: trial.shareOf(GRINDER), heights: trial.topHeight() }, violation: trial.violation() }
   },
   failed: ({ share }) => share > 75
 })
@@ -130,56 +130,56 @@ export const lowestBlockHash = asWritten({
 // ------------------------------------------------------------------------- option B: single leader
 
 /** The node that is switched off for the whole run. */
-const DEAD = 3
+const OFFLINE_NODE = 3
 
-export const leaderOnly = asWritten({
+export const leaderOnly = defineFlawedRule({
   id: 'leader-only',
   family: 'midnight',
-  seedRule: 'Only the block of a randomly drawn leader can win. If that block is missing, selection fails (option B).',
+  flawedRule: 'Only the block of a randomly drawn leader can win. If that block is missing, selection fails (option B).',
   soundRule: 'The leader has rank 0, and the other nodes follow as backups, one per slot (R2).',
-  seen: 'One of four nodes is switched off. The chain halts permanently the first time that node is drawn as leader.',
+  symptom: 'One of four nodes is switched off. The chain halts permanently the first time that node is drawn as leader.',
   storedSeed: 6,
   measures: {
     heights: { label: 'final blocks in 60 s', unit: '' },
     silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
-  run(soundRule, seed, platform) {
+  run(isSound, seed, platform) {
     const family = (config: ChainConfig, genesis: Genesis): Family =>
-      soundRule ? plainFamily(config, genesis) : plainFamily(config, genesis, parent => byTicketOf(rankSeedOf(parent), parent.agents()).slice(0, 1))
-    const lab = openLab({ seed, nodes: 4, family }, platform)
-    lab.simulation.crash(DEAD, null)
-    lab.runUntil(60_000)
-    return { figures: { heights: lab.topHeight(), silent: lab.silentSeconds() }, violation: lab.violation() }
+      isSound ? plainFamily(config, genesis) : plainFamily(config, genesis, parent => rankByTicket(rankSeedOf(parent), parent.agents()).slice(0, 1))
+    const trial = startTrial({ seed, nodes: 4, family }, platform)
+    trial.simulation.crash(OFFLINE_NODE, null)
+    trial.runUntil(60_000)
+    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
   },
   failed: ({ silent }) => silent > 20
 })
 
 // -------------------------------------------------------------------------- option C: first quorum
 
-export const revoteWithoutLock = asWritten({
+export const revoteWithoutLock = defineFlawedRule({
   id: 'revote-without-lock',
   family: 'midnight',
-  seedRule: 'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block (option C).',
+  flawedRule: 'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block (option C).',
   soundRule: 'A node may vote for a second block, but then it must not vote to finalise at that height (R5).',
-  seen: 'Two blocks at the same height each reach a quorum, and different nodes finalise different blocks. Every node is honest.',
+  symptom: 'Two blocks at the same height each reach a quorum, and different nodes finalise different blocks. Every node is honest.',
   storedSeed: 1,
   shipped: { midnight: 1 },
   measures: {
     forked: { label: 'heights with two final blocks (stops at the first, or after 60 s)', unit: '', expected: '1' },
     heights: { label: 'final blocks', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab(
+  run(isSound, seed, platform) {
+    const trial = startTrial(
       {
         seed,
         nodes: 4,
         endsAtFork: true,
-        family: (_config, _genesis, { stage }) => ({ ...stage, voting: 'arrival' }),
-        ...(soundRule ? {} : { rounds: () => OnePhaseRounds, mutant: { blindStore: true } })
+        family: (_config, _genesis, { baseFamily }) => ({ ...baseFamily, voting: 'arrival' }),
+        ...(isSound ? {} : { rounds: () => OnePhaseRounds, mutant: { blindStore: true } })
       },
       platform
     ).runUntil(60_000)
-    return { figures: { forked: lab.forkedHeights() + lab.refusals, heights: lab.topHeight() }, violation: lab.violation('S1') ?? lab.violation() }
+    return { measurements: { forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() }, violation: trial.violation('S1') ?? trial.violation() }
   },
   failed: ({ forked }) => forked > 0
 })
@@ -199,18 +199,18 @@ class TalliesAllHashes extends SingleVoteRounds {
     const record = this.peek(vote.height)
     if (vote.kind !== VOTE_FINALISE || record === undefined || record.finalisation !== null || vote.height <= this.tree.final.height) return failure
     const { weight, total } = weightOf(this, vote.height, votersAt(record).keys())
-    const choice = [...record.promised].map(hash => this.tree.get(hash))[0]
+    const choice = [...record.ownNotarisations].map(hash => this.tree.get(hash))[0]
     if (choice !== undefined && isQuorum(weight, total)) declareFinal(this, record, choice)
     return failure
   }
 }
 
-export const tallyAllHashes = asWritten({
+export const tallyAllHashes = defineFlawedRule({
   id: 'tally-all-hashes',
   family: 'midnight',
-  seedRule: 'All votes at a height are added up, no matter which block they are for.',
+  flawedRule: 'All votes at a height are added up, no matter which block they are for.',
   soundRule: 'Votes are counted separately for each height, kind of vote and block hash (R4).',
-  seen: 'Slow proposals split the vote. The total still reaches a quorum, so each node finalises its own choice without a real quorum for it.',
+  symptom: 'Slow proposals split the vote. The total still reaches a quorum, so each node finalises its own choice without a real quorum for it.',
   storedSeed: 1,
   shipped: { midnight: 1, vision: 2 },
   measures: {
@@ -218,18 +218,18 @@ export const tallyAllHashes = asWritten({
     forked: { label: 'heights with two final blocks in 60 s', unit: '', expected: '> 0' },
     heights: { label: 'final blocks', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab(
+  run(isSound, seed, platform) {
+    const trial = startTrial(
       {
         seed,
         nodes: 4,
-        family: (_config, _genesis, { stage }) => ({ ...stage, voteTime: (_parent, _header, clock) => clock.start + COLLECT_MS }),
-        ...(soundRule ? {} : { rounds: () => TalliesAllHashes, mutant: { blindStore: true } }),
+        family: (_config, _genesis, { baseFamily }) => ({ ...baseFamily, voteTime: (_parent, _header, clock) => clock.start + COLLECT_MS }),
+        ...(isSound ? {} : { rounds: () => TalliesAllHashes, mutant: { blindStore: true } }),
         scenario: { latencyMs: [10, 500] }
       },
       platform
     ).runUntil(60_000)
-    return { figures: { fewest: lab.fewestVotes(), forked: lab.forkedHeights(), heights: lab.topHeight() }, violation: lab.violation() }
+    return { measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() }, violation: trial.violation() }
   },
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })
@@ -262,17 +262,17 @@ class TalliesReceived extends SingleVoteRounds {
     const record = this.record(height)
     if (height <= this.tree.final.height || record.finalisation !== null) return
     const received = votersAt(record).size
-    const best = mostVoted(this, record)
+    const best = leadingBlock(this, record)
     if (best !== null && 3 * (record.finalise.get(best.hash)?.size ?? 0) > 2 * received) declareFinal(this, record, best)
   }
 }
 
-export const receivedVotesOnly = asWritten({
+export const receivedVotesOnly = defineFlawedRule({
   id: 'received-votes-only',
   family: 'chaos',
-  seedRule: 'A block is final once it has two thirds of the votes that a node has received.',
+  flawedRule: 'A block is final once it has two thirds of the votes that a node has received.',
   soundRule: 'A quorum is more than two thirds of the total registered voting weight (R4).',
-  seen: 'The network is split into two pairs of nodes for 30 s. Each pair receives two votes out of two and keeps finalising, so the chain forks permanently.',
+  symptom: 'The network is split into two pairs of nodes for 30 s. Each pair receives two votes out of two and keeps finalising, so the chain forks permanently.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
@@ -280,13 +280,13 @@ export const receivedVotesOnly = asWritten({
     forked: { label: 'heights with two final blocks in 90 s', unit: '', expected: '> 0' },
     heights: { label: 'final blocks', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const rounds = soundRule ? {} : { rounds: () => TalliesReceived, mutant: { blindStore: true } }
-    const lab = openLab({ seed, nodes: 4, family: onStage, ...rounds }, platform).runUntil(20_000)
-    const cut = lab.simulation.split([0, 1])
-    lab.runUntil(50_000).simulation.heal(cut)
-    lab.runUntil(90_000)
-    return { figures: { fewest: lab.fewestVotes(), forked: lab.forkedHeights(), heights: lab.topHeight() }, violation: lab.violation() }
+  run(isSound, seed, platform) {
+    const rounds = isSound ? {} : { rounds: () => TalliesReceived, mutant: { blindStore: true } }
+    const trial = startTrial({ seed, nodes: 4, family: useBaseFamily, ...rounds }, platform).runUntil(20_000)
+    const partition = trial.simulation.partition([0, 1])
+    trial.runUntil(50_000).simulation.heal(partition)
+    trial.runUntil(90_000)
+    return { measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() }, violation: trial.violation() }
   },
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })

@@ -3,7 +3,7 @@
  */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { hexOf } from '../../core/bytes'
+import { cachedHex } from '../../core/bytes'
 import { certificateOf } from '../../core/consensus/certificates'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { ConsensusAction } from '../../core/consensus/rankedRounds'
@@ -39,15 +39,15 @@ export class OnePhaseRounds extends RankedRounds {
 /** Single-phase voting in which a node votes for only one block per height. */
 export class SingleVoteRounds extends OnePhaseRounds {
   protected override tasteOf(entry: BlockEntry): number {
-    const { promised } = this.record(entry.height)
-    return promised.size === 0 || promised.has(entry.hash) ? 0 : Infinity
+    const { ownNotarisations } = this.record(entry.height)
+    return ownNotarisations.size === 0 || ownNotarisations.has(entry.hash) ? 0 : Infinity
   }
 }
 
 /** Returns one finalisation vote per voter at the record's height, keyed by voter. */
 export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
   const voters = new Map<string, Vote>()
-  for (const { votes } of record.finalise.values()) for (const vote of votes) if (!voters.has(hexOf(vote.voter))) voters.set(hexOf(vote.voter), vote)
+  for (const { votes } of record.finalise.values()) for (const vote of votes) if (!voters.has(cachedHex(vote.voter))) voters.set(cachedHex(vote.voter), vote)
   return voters
 }
 
@@ -58,7 +58,7 @@ export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
 export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: BlockEntry): number {
   const votes = record.finalise.get(entry.hash)?.inOrder() ?? []
   record.finalisation = certificateOf(VOTE_FINALISE, entry.height, entry.hashBytes, votes)
-  rounds.touch()
+  rounds.markDirty()
   return votes.length
 }
 
@@ -66,10 +66,10 @@ export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: B
  * Returns the executed block with the most finalisation votes at the record's height, or null if
  * none has been executed. The lower hash breaks ties.
  */
-export function mostVoted(rounds: RankedRounds, record: RoundRecord): BlockEntry | null {
-  const known = rounds.tree.at(record.height).filter(entry => rounds.tree.stateOf(entry) !== null)
+export function leadingBlock(rounds: RankedRounds, record: RoundRecord): BlockEntry | null {
+  const executed = rounds.tree.at(record.height).filter(entry => rounds.tree.stateOf(entry) !== null)
   const count = (entry: BlockEntry): number => record.finalise.get(entry.hash)?.size ?? 0
-  return known.sort((a, b) => count(b) - count(a) || (a.hash < b.hash ? -1 : 1))[0] ?? null
+  return executed.sort((a, b) => count(b) - count(a) || (a.hash < b.hash ? -1 : 1))[0] ?? null
 }
 
 /**
@@ -83,6 +83,6 @@ export function weightOf(rounds: RankedRounds, height: number, voters: Iterable<
 }
 
 /** Returns the node's own public key in hex, the form that tallies use. */
-export function selfOf([, options]: RoundsArguments): string {
+export function selfKeyOf([, options]: RoundsArguments): string {
   return toHex(options.self)
 }

@@ -2,8 +2,8 @@
  * A flawed rule that all the original designs shared: a node keeps its vote records only in memory.
  */
 import type { Fault, FaultPlan } from '../faultPlan'
-import { asWritten } from './asWritten'
-import { openLab } from './lab'
+import { defineFlawedRule } from './asWritten'
+import { startTrial } from './lab'
 import { plainFamily } from './labFamily'
 
 /**
@@ -18,8 +18,8 @@ const INTERVAL_MS = 10_000
  */
 const [FIRST, SECOND, THIRD, FOURTH] = [0, 1, 2, 3]
 
-const cutOff = (node: number, at: number, until: number, both: number[] = []): Fault => ({ kind: 'partition', left: [node], both, oneWay: false, at, until })
-const bothCrash = (at: number, until: number): Fault[] => [THIRD, FOURTH].map(node => ({ kind: 'crash', node, writes: 'lost', at, until }))
+const isolate = (node: number, at: number, until: number, both: number[] = []): Fault => ({ kind: 'partition', left: [node], both, oneWay: false, at, until })
+const crashLastTwo = (at: number, until: number): Fault[] => [THIRD, FOURTH].map(node => ({ kind: 'crash', node, writes: 'lost', at, until }))
 
 /**
  * A fault plan that forks the chain although every node is honest. Random crashes cause the same
@@ -28,44 +28,44 @@ const bothCrash = (at: number, until: number): Fault[] => [THIRD, FOURTH].map(no
 const PLAN: FaultPlan = [
   // FIRST's block reaches no other node, so SECOND's block gets three votes. Only SECOND sees that
   // quorum.
-  cutOff(FIRST, 0, 12_000),
-  cutOff(THIRD, 0, 12_000, [SECOND]),
+  isolate(FIRST, 0, 12_000),
+  isolate(THIRD, 0, 12_000, [SECOND]),
   // THIRD and FOURTH crash, forget their votes, and finalise FIRST's block.
-  ...bothCrash(11_800, 12_000),
-  cutOff(SECOND, 11_800, 21_300),
+  ...crashLastTwo(11_800, 12_000),
+  isolate(SECOND, 11_800, 21_300),
   // They crash again before storing that result, and restart to find a block built on SECOND's
   // block.
-  ...bothCrash(14_000, 21_300),
-  cutOff(FIRST, 14_000, RUN_MS)
+  ...crashLastTwo(14_000, 21_300),
+  isolate(FIRST, 14_000, RUN_MS)
 ]
 
-export const votesNotPersisted = asWritten({
+export const votesNotPersisted = defineFlawedRule({
   id: 'votes-not-persisted',
   family: 'all',
-  seedRule: 'A node keeps its votes only in memory, so it forgets them when it restarts.',
+  flawedRule: 'A node keeps its votes only in memory, so it forgets them when it restarts.',
   soundRule: 'A node sends a vote only after checking and storing its vote record in one database transaction (R6).',
-  seen: 'Two of four nodes vote for a block, crash, and then finalise a different block at the same height. After a second crash they build on the original block. Every node is honest, yet two blocks are final.',
+  symptom: 'Two of four nodes vote for a block, crash, and then finalise a different block at the same height. After a second crash they build on the original block. Every node is honest, yet two blocks are final.',
   storedSeed: 1,
   measures: {
     broken: { label: 'conflicting votes (until the first fork, or in 30 s)', unit: '', expected: '> 0' },
     forked: { label: 'heights with two final blocks (stops at the first, or after 30 s)', unit: '', expected: '> 0' },
     heights: { label: 'final blocks', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab(
+  run(isSound, seed, platform) {
+    const trial = startTrial(
       {
         seed,
         nodes: 4,
         endsAtFork: true,
         family: (config, genesis, { signers }) => plainFamily(config, genesis, () => signers.map(({ publicKey }) => ({ publicKey, ticket: publicKey }))),
-        ...(soundRule ? {} : { mutant: { forgetVotes: true } }),
+        ...(isSound ? {} : { mutant: { forgetVotes: true } }),
         scenario: { virtualMs: RUN_MS, healAtMs: RUN_MS, blockIntervalMs: INTERVAL_MS },
         plan: PLAN
       },
       platform
     ).runUntil(RUN_MS)
-    const broken = lab.violations.filter(({ invariant }) => invariant === 'S5').length
-    return { figures: { broken, forked: lab.forkedHeights() + lab.refusals, heights: lab.topHeight() }, violation: lab.violation('S1') ?? lab.violation() }
+    const broken = trial.violations.filter(({ invariant }) => invariant === 'S5').length
+    return { measurements: { broken, forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() }, violation: trial.violation('S1') ?? trial.violation() }
   },
   failed: ({ broken, forked }) => broken > 0 && forked > 0
 })

@@ -5,17 +5,17 @@
 import { compareBytes, concat, equalBytes, u32le } from '../../core/bytes'
 import { encode } from '../../core/codec'
 import { taggedHash } from '../../core/crypto/hash'
-import { byTicket, firstOpenRank, NO_CLAIM, perParent, rankIn } from '../../core/families/common'
-import type { Family, PlacedHeader, RankedProposer } from '../../core/families/family'
+import { byTicket, firstOpenRank, NO_CLAIM, cachePerParent, rankIn } from '../../core/families/common'
+import type { Family, PendingHeader, RankedProposer } from '../../core/families/family'
 import { checkGridTimestamp } from '../../core/families/grid'
 import { fail } from '../../core/result'
 import { Header } from '../../core/schema'
 import type { ChainConfig, Genesis } from '../../core/schema'
 import type { WorldState } from '../../core/state/worldState'
-import { asWritten } from './asWritten'
-import { grinding } from './grinding'
-import { openLab } from './lab'
-import type { Room } from './lab'
+import { defineFlawedRule } from './asWritten'
+import { grindingRounds } from './grinding'
+import { startTrial } from './lab'
+import type { TrialRoom } from './lab'
 import { parallelFamily, plainFamily, rankSeedOf } from './labFamily'
 
 /** Leaves per plot. Plots are tiny because every verifier here computes all their leaves. */
@@ -35,7 +35,7 @@ function bestLeaf(challenge: Uint8Array, owner: Uint8Array): { score: Uint8Array
   return scores.reduce((best, next) => (compareBytes(next.score, best.score) < 0 ? next : best))
 }
 
-function byScore(challenge: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
+function rankByScore(challenge: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
   return agents.map(({ publicKey }) => ({ publicKey, ticket: bestLeaf(challenge, publicKey).score })).sort(byTicket)
 }
 
@@ -49,7 +49,7 @@ const VARIANTS = 100
  * Derives the next challenge from a hash of the block header, as the flawed rule does. The state
  * root is zeroed because it is not yet known when the family updates its memory.
  */
-function challengeAfter(header: PlacedHeader): Uint8Array {
+function challengeAfter(header: PendingHeader): Uint8Array {
   return taggedHash('lab-challenge', encode(Header, { ...header, stateRoot: new Uint8Array(32) }))
 }
 
@@ -62,7 +62,7 @@ function challengeFamily(config: ChainConfig, genesis: Genesis, fromBlock: boole
     const { memory } = parent
     return fromBlock && memory.length > 0 ? memory : rankSeedOf(parent)
   }
-  const plain = plainFamily(config, genesis, parent => byScore(challengeOf(parent), parent.agents()))
+  const plain = plainFamily(config, genesis, parent => rankByScore(challengeOf(parent), parent.agents()))
   return {
     ...plain,
     checkTurn: (parent, header) =>
@@ -77,37 +77,37 @@ function challengeFamily(config: ChainConfig, genesis: Genesis, fromBlock: boole
  * Scores a block variant by how well the grinder's plot does in the challenge that follows it:
  * first by rank, then by plot score. Lower is better.
  */
-function nextWin(room: Room): (header: Header) => Uint8Array {
+function nextChallengeScore(room: TrialRoom): (header: Header) => Uint8Array {
   const agents = room.signers
   return header => {
-    const ranking = byScore(challengeAfter(header), agents)
+    const ranking = rankByScore(challengeAfter(header), agents)
     const rank = ranking.findIndex(({ publicKey }) => equalBytes(publicKey, agents[GRINDER]!.publicKey))
     return concat(Uint8Array.of(rank), ranking[rank]!.ticket)
   }
 }
 
-export const challengeIsBlockHash = asWritten({
+export const challengeIsBlockHash = defineFlawedRule({
   id: 'challenge-is-block-hash',
   family: 'spacetime',
-  seedRule: 'The next challenge is derived from the hash of the accepted block.',
+  flawedRule: 'The next challenge is derived from the hash of the accepted block.',
   soundRule: 'The challenge is derived from the chain’s random beacon, which does not depend on the contents of any block.',
-  seen: `Five miners have equal plots. One tries ${VARIANTS} variants of each block it proposes and picks the one whose next challenge favours its own plot. It almost never loses again.`,
+  symptom: `Five miners have equal plots. One tries ${VARIANTS} variants of each block it proposes and picks the one whose next challenge favours its own plot. It almost never loses again.`,
   storedSeed: 1,
   measures: {
     share: { label: 'blocks won by that miner (of 5) after its first block', unit: '%', expected: '99 %' },
     heights: { label: 'final blocks in 120 s', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab(
+  run(isSound, seed, platform) {
+    const trial = startTrial(
       {
         seed,
         nodes: 5,
-        family: (config, genesis) => challengeFamily(config, genesis, !soundRule),
-        rounds: room => grinding(room.signers[GRINDER]!, VARIANTS, nextWin(room))
+        family: (config, genesis) => challengeFamily(config, genesis, !isSound),
+        rounds: room => grindingRounds(room.signers[GRINDER]!, VARIANTS, nextChallengeScore(room))
       },
       platform
     ).runUntil(120_000)
-    return { figures: { share: lab.shareAfterFirst(GRINDER), heights: lab.topHeight() }, violation: lab.violation() }
+    return { measurements: { share: trial.shareAfterFirst(GRINDER), heights: trial.topHeight() }, violation: trial.violation() }
   },
   failed: ({ share }) => share > 75
 })
@@ -130,13 +130,13 @@ const RANKS_PER_EPOCH = 256
  * score first. A miner's rank is epoch · 256 + its position.
  */
 function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Family {
-  const winners = perParent(parent => {
-    const known = new Map<number, RankedProposer[]>()
+  const winners = cachePerParent(parent => {
+    const cache = new Map<number, RankedProposer[]>()
     return (epoch: number): RankedProposer[] => {
-      let list = known.get(epoch)
+      let list = cache.get(epoch)
       if (list === undefined) {
-        const scores = byScore(taggedHash('lab-epoch', u32le(epoch), rankSeedOf(parent)), parent.agents())
-        known.set(epoch, (list = scores.filter(({ ticket }) => taggedHash('lab-draw-score', ticket)[0]! < TARGET)))
+        const scores = rankByScore(taggedHash('lab-epoch', u32le(epoch), rankSeedOf(parent)), parent.agents())
+        cache.set(epoch, (list = scores.filter(({ ticket }) => taggedHash('lab-draw-score', ticket)[0]! < TARGET)))
       }
       return list
     }
@@ -150,8 +150,8 @@ function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Fa
     turnOf(parent, self, clock) {
       const first = epochs === 1 ? 0 : firstOpenRank(clock)
       for (let epoch = first; epoch < first + epochs; epoch++) {
-        const place = rankIn(winners(parent)(epoch), self)
-        if (place !== null) return { rank: epoch * RANKS_PER_EPOCH + place, claim: NO_CLAIM }
+        const position = rankIn(winners(parent)(epoch), self)
+        if (position !== null) return { rank: epoch * RANKS_PER_EPOCH + position, claim: NO_CLAIM }
       }
       return null
     },
@@ -166,21 +166,21 @@ function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Fa
   }
 }
 
-export const challengeOnlyFromBlocks = asWritten({
+export const challengeOnlyFromBlocks = defineFlawedRule({
   id: 'challenge-only-from-blocks',
   family: 'spacetime',
-  seedRule: 'A new challenge is issued only when a block is accepted.',
+  flawedRule: 'A new challenge is issued only when a block is accepted.',
   soundRule: 'A new challenge is issued at fixed time intervals, whether or not a block was accepted.',
-  seen: 'Eventually no plot meets the target. Without a block there is no new challenge, so the chain halts permanently.',
+  symptom: 'Eventually no plot meets the target. Without a block there is no new challenge, so the chain halts permanently.',
   storedSeed: 1,
   measures: {
     heights: { label: 'final blocks in 120 s', unit: '' },
     silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
-  run(soundRule, seed, platform) {
-    const family = (config: ChainConfig, genesis: Genesis): Family => targetFamily(config, genesis, soundRule ? MAX_EPOCHS : 1)
-    const lab = openLab({ seed, nodes: 4, family }, platform).runUntil(120_000)
-    return { figures: { heights: lab.topHeight(), silent: lab.silentSeconds() }, violation: lab.violation() }
+  run(isSound, seed, platform) {
+    const family = (config: ChainConfig, genesis: Genesis): Family => targetFamily(config, genesis, isSound ? MAX_EPOCHS : 1)
+    const trial = startTrial({ seed, nodes: 4, family }, platform).runUntil(120_000)
+    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
   },
   failed: ({ silent }) => silent > 40
 })
@@ -192,12 +192,12 @@ const FORGER = 3
 /**
  * The number of leaves that the forger makes up per block. Each costs one hash and no disk space.
  */
-const INVENTED = 1000
+const FORGED_LEAVES = 1000
 
 /** Makes up leaves for a challenge and returns the one with the lowest score. */
-function inventLeaf(challenge: Uint8Array): Uint8Array {
+function forgeLeaf(challenge: Uint8Array): Uint8Array {
   let best = taggedHash('lab-invented', u32le(0), challenge)
-  for (let i = 1; i < INVENTED; i++) {
+  for (let i = 1; i < FORGED_LEAVES; i++) {
     const leaf = taggedHash('lab-invented', u32le(i), challenge)
     if (compareBytes(scoreOf(challenge, leaf), scoreOf(challenge, best)) < 0) best = leaf
   }
@@ -211,24 +211,24 @@ function inventLeaf(challenge: Uint8Array): Uint8Array {
  * single leaf, so any leaf passes. Under the sound rule (`isBound`), the proof is an index into the
  * owner's registered plot, and the verifier computes the leaf. The forger has no registered plot.
  */
-function plotFamily(config: ChainConfig, genesis: Genesis, room: Room, bound: boolean): Family {
+function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBound: boolean): Family {
   const forger = room.signers[FORGER]!.publicKey
   const leafIn = (proposer: Uint8Array, proof: Uint8Array): Uint8Array | null => {
-    if (!bound) return proof.length === 64 && equalBytes(proof.subarray(32), taggedHash('lab-root', proof.subarray(0, 32))) ? proof.subarray(0, 32) : null
+    if (!isBound) return proof.length === 64 && equalBytes(proof.subarray(32), taggedHash('lab-root', proof.subarray(0, 32))) ? proof.subarray(0, 32) : null
     const count = equalBytes(proposer, forger) ? 0 : LEAVES
     return proof.length === 1 && proof[0]! < count ? leafOf(proposer, proof[0]!) : null
   }
-  const claims = perParent(() => new Map<number, Uint8Array>())
+  const claims = cachePerParent(() => new Map<number, Uint8Array>())
   const claimOf = (parent: WorldState, self: Uint8Array): Uint8Array => {
-    const known = claims(parent)
+    const cache = claims(parent)
     const owner = room.indexOf(self)
-    let claim = known.get(owner)
+    let claim = cache.get(owner)
     if (claim === undefined) {
       const challenge = rankSeedOf(parent)
       const { index } = bestLeaf(challenge, self)
-      const leaf = owner === FORGER ? inventLeaf(challenge) : leafOf(self, index)
-      const proof = bound ? Uint8Array.of(index) : concat(leaf, taggedHash('lab-root', leaf))
-      known.set(owner, (claim = concat(proof, scoreOf(challenge, leaf))))
+      const leaf = owner === FORGER ? forgeLeaf(challenge) : leafOf(self, index)
+      const proof = isBound ? Uint8Array.of(index) : concat(leaf, taggedHash('lab-root', leaf))
+      cache.set(owner, (claim = concat(proof, scoreOf(challenge, leaf))))
     }
     return claim
   }
@@ -256,20 +256,20 @@ function plotFamily(config: ChainConfig, genesis: Genesis, room: Room, bound: bo
   }
 }
 
-export const plotNotBound = asWritten({
+export const plotNotBound = defineFlawedRule({
   id: 'plot-not-bound',
   family: 'spacetime',
-  seedRule: 'The verifier trusts the plot root given in the block and does not recompute the leaf.',
+  flawedRule: 'The verifier trusts the plot root given in the block and does not recompute the leaf.',
   soundRule: 'Each plot is registered to its owner, and the verifier recomputes the leaf from the owner’s key and the leaf’s index.',
-  seen: `One of four nodes has no plot. It makes up ${INVENTED} leaves per challenge, presents the best as a one-leaf plot, and wins nearly every block.`,
+  symptom: `One of four nodes has no plot. It makes up ${FORGED_LEAVES} leaves per challenge, presents the best as a one-leaf plot, and wins nearly every block.`,
   storedSeed: 1,
   measures: {
     share: { label: 'blocks won by the node without a plot', unit: '%', expected: '98 %' },
     heights: { label: 'final blocks in 120 s', unit: '' }
   },
-  run(soundRule, seed, platform) {
-    const lab = openLab({ seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, soundRule) }, platform).runUntil(120_000)
-    return { figures: { share: lab.shareOf(FORGER), heights: lab.topHeight() }, violation: lab.violation() }
+  run(isSound, seed, platform) {
+    const trial = startTrial({ seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, isSound) }, platform).runUntil(120_000)
+    return { measurements: { share: trial.shareOf(FORGER), heights: trial.topHeight() }, violation: trial.violation() }
   },
   failed: ({ share }) => share > 50
 })

@@ -1,7 +1,7 @@
 /** Summarises a run as four words, which two users can compare aloud. */
 
 /** 256 words that sound distinct, one per byte value. */
-const WORDS = (
+const WORD_LIST = (
   'acorn amber anchor apple arrow aspen badge bagel bamboo banjo barn basil beach beacon bean bear beaver bell bench berry bird biscuit ' +
   'blue boat bonnet book boot bottle bowl branch brass bread breeze brick bridge broom brush bucket bugle button cabin cactus camel camera ' +
   'candle canoe canyon cap carrot castle cedar cello chair chalk cherry chess chime cider circle citrus clay cliff cloak cloud clover coast ' +
@@ -19,5 +19,5 @@ const WORDS = (
 /** @param logHash The hash of the run's event log, as 16 hex digits. */
 export function digestOf(logHash: string): string {
   const bytes = [0, 2, 4, 6].map(at => Number.parseInt(logHash.slice(at, at + 2), 16) ^ Number.parseInt(logHash.slice(at + 8, at + 10), 16))
-  return bytes.map(byte => WORDS[byte]).join(' ')
+  return bytes.map(byte => WORD_LIST[byte]).join(' ')
 }

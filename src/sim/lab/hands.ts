@@ -3,11 +3,11 @@
  * from its name (kind, height, sender, receiver and occurrence), so its latency stays the same no
  * matter what else changes in the run.
  */
-import { LAB_KINDS } from '../../bridge/lab'
-import type { Act, LabKind, MessageName } from '../../bridge/lab'
+import { LAB_MESSAGE_KINDS } from '../../bridge/lab'
+import type { LabAction, LabMessageKind, LabMessageId } from '../../bridge/lab'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { ReplyName } from '../../node/messages'
-import type { Hands, Touched } from '../courier'
+import type { MessageInterceptor, Interception } from '../courier'
 import { Random, streams } from '../random'
 import type { SharedMessage } from '../sharedMessages'
 
@@ -19,10 +19,10 @@ const COUNTED_HEIGHTS = 64
 /** The multiplier that mixes the parts of a message name into a 32-bit seed. */
 const PRIME = 0x9e37_79b1
 
-type OnMessage = Extract<Act, { message: MessageName }>
+type MessageAction = Extract<LabAction, { message: LabMessageId }>
 
 /** What a custom script does to one message for one receiver. */
-export interface Lied {
+export interface Tampering {
   isLost: boolean
   lateMs: number
   isDouble: boolean
@@ -30,20 +30,20 @@ export interface Lied {
 }
 
 /** What the recorder receives for each message. `arriveAt` is LOST if the message never arrives. */
-export interface Sent {
-  name: MessageName
+export interface SentMessage {
+  name: LabMessageId
   hash: Uint8Array
   message: SharedMessage
   sentAt: number
   arriveAt: number
-  byHand: OnMessage['do'] | null
+  userAction: MessageAction['do'] | null
 }
 
 /**
  * Returns the kind, height and block hash of a consensus message, or null for any other message.
  * Only consensus messages have names.
  */
-export function aboutOf({ reading }: SharedMessage): { kind: LabKind; height: number; hash: Uint8Array | null } | null {
+export function describeMessage({ reading }: SharedMessage): { kind: LabMessageKind; height: number; hash: Uint8Array | null } | null {
   const { decoded } = reading
   if (!decoded.ok) return null
   const { kind, value } = decoded.value
@@ -52,7 +52,7 @@ export function aboutOf({ reading }: SharedMessage): { kind: LabKind; height: nu
   return kind === 'certificate' ? { kind: 'proof', height: value.height, hash: value.hash } : null
 }
 
-const keyOf = ({ kind, height, from, to, nth }: MessageName): string => [kind, height, from, to, nth].join('.')
+const keyOf = ({ kind, height, from, to, nth }: LabMessageId): string => [kind, height, from, to, nth].join('.')
 
 function mix(...numbers: readonly number[]): number {
   let mixed = 0x811c_9dc5
@@ -63,16 +63,16 @@ function mix(...numbers: readonly number[]): number {
   return mixed
 }
 
-export class LabHands implements Hands {
+export class LabInterceptor implements MessageInterceptor {
   /** Whether all of a node's blocks and votes are dropped at the given time. */
   isQuiet: (node: number, now: number) => boolean = () => false
   /**
    * Applies the custom script's `lie` function to a message. Null if the run has no such function.
    */
-  lie: ((from: number, to: number, message: SharedMessage) => Lied) | null = null
+  tamper: ((from: number, to: number, message: SharedMessage) => Tampering) | null = null
   /** Whether the custom script has ever dropped a message from this node. */
-  keepsSecrets: (node: number) => boolean = () => false
-  readonly #acts: ReadonlyMap<string, readonly OnMessage[]>
+  hasWithheld: (node: number) => boolean = () => false
+  readonly #actionsByMessage: ReadonlyMap<string, readonly MessageAction[]>
   /**
    * How often each link has carried a message, with one sender-by-receiver table per height and
    * kind.
@@ -82,40 +82,40 @@ export class LabHands implements Hands {
   constructor(
     readonly seed: number,
     readonly nodes: number,
-    acts: readonly Act[],
-    readonly tell: (sent: Sent) => void
+    actions: readonly LabAction[],
+    readonly onSent: (sent: SentMessage) => void
   ) {
-    const byName = new Map<string, OnMessage[]>()
-    for (const act of acts) {
-      if (!('message' in act)) continue
-      const key = keyOf(act.message)
-      byName.set(key, [...(byName.get(key) ?? []), act])
+    const byName = new Map<string, MessageAction[]>()
+    for (const action of actions) {
+      if (!('message' in action)) continue
+      const key = keyOf(action.message)
+      byName.set(key, [...(byName.get(key) ?? []), action])
     }
-    this.#acts = byName
+    this.#actionsByMessage = byName
   }
 
-  lot(from: number, to: number, now: number): Random {
+  randomFor(from: number, to: number, now: number): Random {
     return new Random(mix(this.seed, now, from, to), streams.named)
   }
 
-  touch(from: number, to: number, message: SharedMessage, now: number): Touched {
-    const about = aboutOf(message)
-    if (about === null)
-      return { random: this.lot(from, to, now), changed: null, isLost: false, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
-    const { kind, height } = about
-    const name = { kind, height, from, to, nth: this.#count(kind, height, from, to) }
-    const acts = this.#acts.get(keyOf(name)) ?? []
-    const did = (what: OnMessage['do']): boolean => acts.some(act => act.do === what)
-    const lied = this.lie?.(from, to, message)
+  intercept(from: number, to: number, message: SharedMessage, now: number): Interception {
+    const description = describeMessage(message)
+    if (description === null)
+      return { random: this.randomFor(from, to, now), changed: null, isLost: false, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
+    const { kind, height } = description
+    const name = { kind, height, from, to, nth: this.#nextOccurrence(kind, height, from, to) }
+    const actions = this.#actionsByMessage.get(keyOf(name)) ?? []
+    const hasAction = (what: MessageAction['do']): boolean => actions.some(action => action.do === what)
+    const tampering = this.tamper?.(from, to, message)
     return {
-      random: new Random(mix(this.seed, LAB_KINDS.indexOf(kind), height, from, to, name.nth), streams.named),
-      changed: did('change') || lied?.isChanged ? spoilt(message.bytes) : null,
-      isLost: did('lose'),
-      isSilenced: this.isQuiet(from, now) || lied?.isLost === true,
-      isDouble: did('twice') || lied?.isDouble === true,
-      lateMs: acts.reduce((sum, act) => sum + (act.do === 'late' ? act.ms : 0), lied?.lateMs ?? 0),
+      random: new Random(mix(this.seed, LAB_MESSAGE_KINDS.indexOf(kind), height, from, to, name.nth), streams.named),
+      changed: hasAction('change') || tampering?.isChanged ? corruptSignature(message.bytes) : null,
+      isLost: hasAction('lose'),
+      isSilenced: this.isQuiet(from, now) || tampering?.isLost === true,
+      isDouble: hasAction('twice') || tampering?.isDouble === true,
+      lateMs: actions.reduce((sum, action) => sum + (action.do === 'late' ? action.ms : 0), tampering?.lateMs ?? 0),
       sent: arriveAt =>
-        this.tell({ name, hash: about.hash ?? NO_HASH, message, sentAt: now, arriveAt, byHand: lied?.isChanged ? 'change' : (acts[0]?.do ?? null) })
+        this.onSent({ name, hash: description.hash ?? NO_HASH, message, sentAt: now, arriveAt, userAction: tampering?.isChanged ? 'change' : (actions[0]?.do ?? null) })
     }
   }
 
@@ -124,15 +124,15 @@ export class LabHands implements Hands {
    * requests either.
    */
   withholds(from: number, kind: ReplyName, now: number): boolean {
-    return kind === 'roundsReply' && (this.isQuiet(from, now) || this.keepsSecrets(from))
+    return kind === 'roundsReply' && (this.isQuiet(from, now) || this.hasWithheld(from))
   }
 
-  #count(kind: LabKind, height: number, from: number, to: number): number {
-    const key = height * LAB_KINDS.length + LAB_KINDS.indexOf(kind)
+  #nextOccurrence(kind: LabMessageKind, height: number, from: number, to: number): number {
+    const key = height * LAB_MESSAGE_KINDS.length + LAB_MESSAGE_KINDS.indexOf(kind)
     let counts = this.#counts.get(key)
     if (counts === undefined) {
       this.#counts.set(key, (counts = new Uint8Array(this.nodes * this.nodes)))
-      const oldest = (height - COUNTED_HEIGHTS) * LAB_KINDS.length
+      const oldest = (height - COUNTED_HEIGHTS) * LAB_MESSAGE_KINDS.length
       for (const other of this.#counts.keys()) if (other < oldest) this.#counts.delete(other)
     }
     return counts[from * this.nodes + to]!++
@@ -142,7 +142,7 @@ export class LabHands implements Hands {
 const NO_HASH = new Uint8Array(0)
 
 /** Flips a bit in the last byte, which belongs to a signature. */
-function spoilt(bytes: Uint8Array): Uint8Array {
+function corruptSignature(bytes: Uint8Array): Uint8Array {
   const changed = bytes.slice()
   changed[changed.length - 1]! ^= 1
   return changed

@@ -1,57 +1,57 @@
 import { describe, expect, it } from 'vitest'
-import { FATES, LAB_KINDS, MARKS } from '../../bridge/lab'
-import type { Act, LabPiece, LabScript, MessageName } from '../../bridge/lab'
+import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '../../bridge/lab'
+import type { LabAction, LabPiece, LabScript, LabMessageId } from '../../bridge/lab'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { FAMILIES } from '../../core/families/registry'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
-import { LabRuns } from './labRuns'
-import { LabRun, scenarioOf } from './room'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { LabRunManager } from './labRuns'
+import { LabRun, scenarioOfScript } from './room'
 
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const platform = () => ({ fastVerify: fast, cache: new VerificationCache() })
-const CALM_ROOM: LabScript = { family: 'midnight', mode: null, seed: 7, nodes: 5, acts: [] }
+const FAULT_FREE_SCRIPT: LabScript = { family: 'midnight', mode: null, seed: 7, nodes: 5, acts: [] }
 
 async function play(script: Partial<LabScript>, until = 9000): Promise<LabPiece> {
-  const whole = { ...CALM_ROOM, ...script }
-  const scenario = scenarioOf(whole)
+  const whole = { ...FAULT_FREE_SCRIPT, ...script }
+  const scenario = scenarioOfScript(whole)
   if (!scenario.ok) throw new Error(scenario.detail)
   return new LabRun(scenario.value, whole, platform()).play(until)
 }
 
-interface Told {
+interface MessageRecord {
   name: string
   fate: string
   sentAt: number
   arriveAt: number
 }
 
-function messagesOf({ messages: m }: LabPiece): Told[] {
+function messagesOf({ messages: m }: LabPiece): MessageRecord[] {
   return Array.from(m.kind, (kind, i) => ({
-    name: [LAB_KINDS[kind], m.height[i], m.from[i], m.to[i], m.nth[i]].join('.'),
+    name: [LAB_MESSAGE_KINDS[kind], m.height[i], m.from[i], m.to[i], m.nth[i]].join('.'),
     fate: FATES[m.fate[i]!]!,
     sentAt: m.sentAt[i]!,
     arriveAt: m.arriveAt[i]!
   }))
 }
-const marksOf = ({ marks: m }: LabPiece) => Array.from(m.mark, (mark, i) => ({ mark: MARKS[mark]!, node: m.node[i]!, height: m.height[i]!, at: m.at[i]! }))
-const finalAt = (piece: LabPiece, height: number) => marksOf(piece).filter(each => each.mark === 'final' && each.height === height)
+const eventsOf = ({ marks: m }: LabPiece) => Array.from(m.mark, (mark, i) => ({ mark: TRACE_EVENT_KINDS[mark]!, node: m.node[i]!, height: m.height[i]!, at: m.at[i]! }))
+const finalAt = (piece: LabPiece, height: number) => eventsOf(piece).filter(each => each.mark === 'final' && each.height === height)
 
-const VOTE: MessageName = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
+const VOTE: LabMessageId = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
 const NAME = 'vote.3.1.0.0'
 
 describe('LabRun', () => {
   it('is deterministic, whether played in one piece or in several', { tags: 'slow' }, async () => {
-    const whole = await play({})
-    expect((await play({})).digest).toBe(whole.digest)
-    expect((await play({ seed: 8 })).digest).not.toBe(whole.digest)
-    expect(whole.digest).toMatch(/^[a-z]+( [a-z]+){3}$/)
-    const scenario = scenarioOf(CALM_ROOM)
+    const singlePiece = await play({})
+    expect((await play({})).digest).toBe(singlePiece.digest)
+    expect((await play({ seed: 8 })).digest).not.toBe(singlePiece.digest)
+    expect(singlePiece.digest).toMatch(/^[a-z]+( [a-z]+){3}$/)
+    const scenario = scenarioOfScript(FAULT_FREE_SCRIPT)
     if (!scenario.ok) throw new Error(scenario.detail)
-    const run = new LabRun(scenario.value, CALM_ROOM, platform())
+    const run = new LabRun(scenario.value, FAULT_FREE_SCRIPT, platform())
     const pieces = [run.play(3000), run.play(6100), run.play(9000)]
-    expect(pieces.at(-1)!.digest).toBe(whole.digest)
-    expect(pieces.flatMap(messagesOf)).toEqual(messagesOf(whole))
-    expect(pieces.flatMap(({ blocks }) => blocks)).toEqual(whole.blocks)
+    expect(pieces.at(-1)!.digest).toBe(singlePiece.digest)
+    expect(pieces.flatMap(messagesOf)).toEqual(messagesOf(singlePiece))
+    expect(pieces.flatMap(({ blocks }) => blocks)).toEqual(singlePiece.blocks)
   })
 
   it(
@@ -61,11 +61,11 @@ describe('LabRun', () => {
       for (const { name, modes } of FAMILIES) {
         for (const mode of modes) {
           const piece = await play({ family: name, mode }, 14_000)
-          const finals = marksOf(piece).filter(({ mark }) => mark === 'final')
+          const finals = eventsOf(piece).filter(({ mark }) => mark === 'final')
           expect(new Set(finals.map(({ node }) => node)).size, `${name} ${mode}`).toBe(5)
           expect(piece.broken).toBeNull()
           const { block, mark } = piece.marks
-          const winners = [...block].filter((_, i) => MARKS[mark[i]!] === 'final').map(i => piece.blocks[i]!)
+          const winners = [...block].filter((_, i) => TRACE_EVENT_KINDS[mark[i]!] === 'final').map(i => piece.blocks[i]!)
           for (const { height, maker } of winners) expect([height > 0, maker >= 0 && maker < 5]).toEqual([true, true])
         }
       }
@@ -73,24 +73,24 @@ describe('LabRun', () => {
     60_000
   )
 
-  it.each<[string, Act, Partial<Told>]>([
+  it.each<[string, LabAction, Partial<MessageRecord>]>([
     ['lost', { do: 'lose', message: VOTE }, { fate: 'lost' }],
     ['late', { do: 'late', message: VOTE, ms: 300 }, { fate: 'arrived' }],
     ['corrupted', { do: 'change', message: VOTE }, { fate: 'changed' }]
   ])('leaves earlier messages and all other latencies unchanged when one message is %s', async (_, act, expected) => {
     const [before, after] = [messagesOf(await play({})), messagesOf(await play({ acts: [act] }))]
-    const touched = after.find(({ name }) => name === NAME)!
-    const was = before.find(({ name }) => name === NAME)!
-    expect(touched).toMatchObject(expected)
-    expect(touched.sentAt).toBe(was.sentAt)
-    if (act.do === 'late') expect(touched.arriveAt).toBe(was.arriveAt + 300)
-    const early = (told: Told[]) => told.filter(({ sentAt, name }) => sentAt <= was.sentAt && name !== NAME)
+    const affected = after.find(({ name }) => name === NAME)!
+    const original = before.find(({ name }) => name === NAME)!
+    expect(affected).toMatchObject(expected)
+    expect(affected.sentAt).toBe(original.sentAt)
+    if (act.do === 'late') expect(affected.arriveAt).toBe(original.arriveAt + 300)
+    const early = (messages: MessageRecord[]) => messages.filter(({ sentAt, name }) => sentAt <= original.sentAt && name !== NAME)
     expect(early(after)).toEqual(early(before))
     // Every other message that both runs send has the same latency in both.
-    const ways = new Map(before.map(({ name, sentAt, arriveAt }) => [name, arriveAt - sentAt]))
-    const common = after.filter(({ name }) => name !== NAME && ways.has(name))
+    const latencies = new Map(before.map(({ name, sentAt, arriveAt }) => [name, arriveAt - sentAt]))
+    const common = after.filter(({ name }) => name !== NAME && latencies.has(name))
     expect(common.length).toBeGreaterThan(100)
-    for (const { name, sentAt, arriveAt } of common) expect(arriveAt - sentAt, name).toBe(ways.get(name))
+    for (const { name, sentAt, arriveAt } of common) expect(arriveAt - sentAt, name).toBe(latencies.get(name))
   })
 
   it('delivers a duplicated message twice', async () => {
@@ -99,9 +99,9 @@ describe('LabRun', () => {
   })
 
   it('finalises nothing during a 2|3 partition, and resumes on all nodes once it heals', async () => {
-    const split: Act = { do: 'split', left: [0, 1], at: 5000, until: 11_000 }
+    const split: LabAction = { do: 'split', left: [0, 1], at: 5000, until: 11_000 }
     const piece = await play({ acts: [split] }, 20_000)
-    expect(marksOf(piece).filter(({ mark, at }) => mark === 'final' && at > 5200 && at < 11_000)).toEqual([])
+    expect(eventsOf(piece).filter(({ mark, at }) => mark === 'final' && at > 5200 && at < 11_000)).toEqual([])
     expect(messagesOf(piece).some(({ fate }) => fate === 'cut')).toBe(true)
     expect(finalAt(piece, 3)).toHaveLength(5)
   })
@@ -122,42 +122,42 @@ describe('LabRun', () => {
 
   it('has other nodes record evidence against a node that equivocates', async () => {
     const piece = await play({ acts: [{ do: 'lie', node: 3, at: 1000, how: 'two' }] })
-    expect(marksOf(piece).some(({ mark, node }) => mark === 'evidence' && node !== 3)).toBe(true)
+    expect(eventsOf(piece).some(({ mark, node }) => mark === 'evidence' && node !== 3)).toBe(true)
   })
 
   it('finalises with one silent node, but stalls when another node is also offline', async () => {
-    const quiet: Act = { do: 'lie', node: 3, at: 4500, how: 'quiet' }
+    const quiet: LabAction = { do: 'lie', node: 3, at: 4500, how: 'quiet' }
     expect(finalAt(await play({ acts: [quiet] }), 3).length).toBeGreaterThan(0)
-    const out: Act = { do: 'off', node: 2, at: 4500, until: null }
+    const offline: LabAction = { do: 'off', node: 2, at: 4500, until: null }
     // Stop before the silent node's next block is due, because that block would include its missing
     // votes.
-    expect(finalAt(await play({ acts: [quiet, out] }, 7900), 3)).toEqual([])
+    expect(finalAt(await play({ acts: [quiet, offline] }, 7900), 3)).toEqual([])
   })
 })
 
 describe('LabRunManager', () => {
   it('rejects an invalid script and gives the reason', async () => {
-    const runs = new LabRuns(async () => platform())
-    const wrong: [Partial<LabScript>, string][] = [
+    const runs = new LabRunManager(async () => platform())
+    const invalidScripts: [Partial<LabScript>, string][] = [
       [{ nodes: 2 }, '3 to 50 nodes'],
       [{ family: 'yesterday' }, 'no family yesterday'],
       [{ acts: [{ do: 'split', left: [0, 1, 2, 3, 4], at: 0, until: null }] }, 'each side of a partition'],
       [{ acts: [{ do: 'lose', message: { ...VOTE, to: 9 } }] }, 'action 1: there is no such message']
     ]
-    for (const [script, reason] of wrong) {
-      const result = await runs.open({ ...CALM_ROOM, ...script })
+    for (const [script, reason] of invalidScripts) {
+      const result = await runs.open({ ...FAULT_FREE_SCRIPT, ...script })
       expect(result).toMatchObject({ ok: false, code: 'bad-run' })
       expect(!result.ok && result.message).toContain(reason)
     }
   })
 
   it('plays a run up to the requested time, and evicts the oldest run when too many are open', async () => {
-    const runs = new LabRuns(async () => platform())
-    const first = await runs.open(CALM_ROOM)
+    const runs = new LabRunManager(async () => platform())
+    const first = await runs.open(FAULT_FREE_SCRIPT)
     if (!first.ok) throw new Error(first.message)
     const [one, two] = await Promise.all([runs.play(first.value.id, 3000), runs.play(first.value.id, 5000)])
     expect([one.ok && one.value.until, two.ok && two.value.until]).toEqual([3000, 5000])
-    for (let more = 0; more < 8; more++) await runs.open(CALM_ROOM)
+    for (let more = 0; more < 8; more++) await runs.open(FAULT_FREE_SCRIPT)
     expect(await runs.play(first.value.id, 6000)).toMatchObject({ ok: false, code: 'no-such-run' })
   })
 })

@@ -1,27 +1,27 @@
 /** Manages the lab runs that a page has open. */
-import { MOST_OWN_LENGTH } from '../../bridge/lab'
-import type { LabPiece, LabRoom, LabScript, OwnWords } from '../../bridge/lab'
+import { MAX_CUSTOM_RULES_LENGTH } from '../../bridge/lab'
+import type { LabPiece, LabRoom, LabScript, CustomRules } from '../../bridge/lab'
 import type { Failure, Result } from '../../bridge/api'
 import type { SimPlatform } from '../simulation'
 import { fail } from '../../core/result'
 import type { Result as CoreResult } from '../../core/result'
-import { OwnRules } from './ownRules'
-import type { OwnSandbox } from './ownRules'
-import { LabRun, scenarioOf } from './room'
+import { CustomRulesRunner } from './ownRules'
+import type { RulesSandbox } from './ownRules'
+import { LabRun, scenarioOfScript } from './room'
 
 /**
  * Enough for four side-by-side runs, plus the version of each before the user's last action. The
  * oldest run is evicted first.
  */
-const KEPT_RUNS = 8
+const MAX_OPEN_RUNS = 8
 
-const GONE: Failure = { ok: false, code: 'no-such-run', message: 'This run is no longer open.' }
+const NO_SUCH_RUN: Failure = { ok: false, code: 'no-such-run', message: 'This run is no longer open.' }
 
-export class LabRuns {
+export class LabRunManager {
   readonly #runs = new Map<number, LabRun>()
-  #opened = 0
+  #lastId = 0
 
-  #sandbox: Promise<OwnSandbox> | null = null
+  #sandbox: Promise<RulesSandbox> | null = null
 
   /**
    * @param platform Creates a new platform for each run.
@@ -30,26 +30,26 @@ export class LabRuns {
    */
   constructor(
     readonly platform: () => Promise<SimPlatform>,
-    readonly openSandbox?: () => Promise<OwnSandbox>
+    readonly openSandbox?: () => Promise<RulesSandbox>
   ) {}
 
   async open(script: LabScript): Promise<Result<LabRoom & { id: number }>> {
-    const scenario = scenarioOf(script)
+    const scenario = scenarioOfScript(script)
     if (!scenario.ok) return { ok: false, code: scenario.code, message: `The run is invalid: ${scenario.detail}.` }
-    const own = script.own === undefined ? null : await this.#ownRules(script.own)
-    if (own?.ok === false) return { ok: false, code: own.code, message: own.detail }
-    const run = new LabRun(scenario.value, script, await this.platform(), own?.value ?? null)
-    const id = ++this.#opened
+    const customRules = script.own === undefined ? null : await this.#loadCustomRules(script.own)
+    if (customRules?.ok === false) return { ok: false, code: customRules.code, message: customRules.detail }
+    const run = new LabRun(scenario.value, script, await this.platform(), customRules?.value ?? null)
+    const id = ++this.#lastId
     this.#runs.set(id, run)
-    for (const old of [...this.#runs.keys()].slice(0, -KEPT_RUNS)) this.#runs.delete(old)
+    for (const old of [...this.#runs.keys()].slice(0, -MAX_OPEN_RUNS)) this.#runs.delete(old)
     return { ok: true, value: { ...run.about, id } }
   }
 
-  async #ownRules(words: OwnWords): Promise<CoreResult<OwnRules>> {
+  async #loadCustomRules(customScript: CustomRules): Promise<CoreResult<CustomRulesRunner>> {
     if (this.openSandbox === undefined) return fail('no-sandbox', 'Scripts cannot be run here.')
-    if (words.text.length > MOST_OWN_LENGTH) return fail('bad-script', `The script is longer than ${MOST_OWN_LENGTH} characters.`)
+    if (customScript.text.length > MAX_CUSTOM_RULES_LENGTH) return fail('bad-script', `The script is longer than ${MAX_CUSTOM_RULES_LENGTH} characters.`)
     try {
-      return OwnRules.open(await (this.#sandbox ??= this.openSandbox()), words)
+      return CustomRulesRunner.open(await (this.#sandbox ??= this.openSandbox()), customScript)
     } catch {
       this.#sandbox = null
       return fail('no-sandbox', 'The script engine could not be loaded. Check your connection and try again.')
@@ -58,7 +58,7 @@ export class LabRuns {
 
   async play(id: number, until: number): Promise<Result<LabPiece>> {
     const run = this.#runs.get(id)
-    return run === undefined ? GONE : { ok: true, value: run.play(until) }
+    return run === undefined ? NO_SUCH_RUN : { ok: true, value: run.play(until) }
   }
 
   close(id: number): void {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { sampleOf } from '../../../scripts/lib/tier.mjs'
-import { PIECE_MS, wordsUntil } from '../../bridge/lab'
-import { linkOf } from '../../bridge/labLink'
-import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { PIECE_MS, digestHorizonMs } from '../../bridge/lab'
+import { parseLabLink } from '../../bridge/labLink'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { openSandbox } from '../../platform/sandbox/quickjs'
-import { linkOfSeed } from '../testing/links'
+import { randomLabLink } from '../testing/links'
 import type { SimPlatform } from '../simulation'
-import { LabRuns } from './labRuns'
-import { linesOfLink } from './linkRun'
+import { LabRunManager } from './labRuns'
+import { describeLinkedRun } from './linkRun'
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 
@@ -15,22 +15,22 @@ const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 const workerPlatform = async (): Promise<SimPlatform> => ({ fastVerify: null })
 
 /** Plays the run piece by piece, as a page does, and returns its digest. */
-async function wordsOnAPage(link: string): Promise<string> {
-  const { script } = linkOf(link)!
-  const runs = new LabRuns(workerPlatform, openSandbox)
+async function digestInWorker(link: string): Promise<string> {
+  const { script } = parseLabLink(link)!
+  const runs = new LabRunManager(workerPlatform, openSandbox)
   const opened = await runs.open(script)
   if (!opened.ok) throw new Error(opened.message)
   for (let until = PIECE_MS; ; until += PIECE_MS) {
     const piece = await runs.play(opened.value.id, until)
     if (!piece.ok) throw new Error(piece.message)
-    if (until === wordsUntil(script)) return piece.value.digest
+    if (until === digestHorizonMs(script)) return piece.value.digest
   }
 }
 
 describe('lab links', () => {
   it.each(sampleOf(SEEDS, 3))('give the same four-word digest in the terminal and in a page’s worker (seed %i)', async seed => {
-    const link = linkOfSeed(seed)
-    const lines = await linesOfLink(link, { fastVerify: createNodeFast(), fastSign: nodeFastSign }, openSandbox)
-    expect(lines.at(-1), link).toBe(`four words: ${await wordsOnAPage(link)}`)
+    const link = randomLabLink(seed)
+    const lines = await describeLinkedRun(link, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }, openSandbox)
+    expect(lines.at(-1), link).toBe(`four words: ${await digestInWorker(link)}`)
   })
 })

@@ -4,8 +4,8 @@
  * arguments, so a run is deterministic on every device. If a call fails, the default behaviour
  * applies.
  */
-import type { OwnTrouble, OwnWords } from '../../bridge/lab'
-import { hexOf, toHex } from '../../core/bytes'
+import type { CustomRulesError, CustomRules } from '../../bridge/lab'
+import { cachedHex, toHex } from '../../core/bytes'
 import type { Family, RankedProposer } from '../../core/families/family'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -13,19 +13,19 @@ import type { ChainConfig, Genesis, Header } from '../../core/schema'
 import { blockHash } from '../../core/signing'
 import type { WorldState } from '../../core/state/worldState'
 import type { ScriptRun, ScriptView } from '../../agent/script/view'
-import { byTicketOf, plainFamily, rankSeedOf } from '../asWritten/labFamily'
+import { rankByTicket, plainFamily, rankSeedOf } from '../asWritten/labFamily'
 import type { SharedMessage } from '../sharedMessages'
-import { aboutOf } from './hands'
-import type { Lied } from './hands'
+import { describeMessage } from './hands'
+import type { Tampering } from './hands'
 
 /** Runs one call of a script synchronously. */
-export interface OwnSandbox {
+export interface RulesSandbox {
   run(source: string, view: ScriptView): { result: ScriptRun['result'] }
 }
 
 /** The functions that a script may define. Each is called once per affected node. */
 const FUNCTIONS = ['rank', 'taste', 'lie'] as const
-type Name = (typeof FUNCTIONS)[number]
+type FunctionName = (typeof FUNCTIONS)[number]
 
 /**
  * Appended after the script, so that the script's line numbers do not change. One sandbox call
@@ -38,90 +38,90 @@ const DISPATCH = `
 }`
 
 /** The longest vote delay that R8 allows. */
-const MOST_SLOTS = 7
+const MAX_TASTE_SLOTS = 7
 /** The longest delay that a script can add to a message. Longer delays are capped. */
-const LATEST_MS = 60_000
+const MAX_DELAY_MS = 60_000
 /** The `luck` value passed to a script is below this, so that it is easy to read. */
-const LUCK = 1000
+const RANDOM_RANGE = 1000
 
-interface Person {
+interface ScriptNode {
   number: number
   name: string
 }
 
-const HONEST: Lied = { isLost: false, lateMs: 0, isDouble: false, isChanged: false }
+const UNTAMPERED: Tampering = { isLost: false, lateMs: 0, isDouble: false, isChanged: false }
 
 const lineOf = (line: number | null, source: string): number | null => (line !== null && line <= source.split('\n').length ? line : null)
 
-export class OwnRules {
+export class CustomRulesRunner {
   /** The first script error of the run, and when it occurred. */
-  trouble: OwnTrouble | null = null
+  firstError: CustomRulesError | null = null
   /** Returns the virtual time since the start of the run, in ms. */
   now: () => number = () => 0
-  #people: readonly Person[] = []
+  #nodes: readonly ScriptNode[] = []
   readonly #numbers = new Map<string, number>()
   readonly #orders = new Map<string, readonly number[] | null>()
   readonly #tastes = new Map<string, readonly number[]>()
-  readonly #lies = new WeakMap<SharedMessage, readonly Lied[]>()
-  readonly #makers = new Map<string, number>()
+  readonly #tamperings = new WeakMap<SharedMessage, readonly Tampering[]>()
+  readonly #proposers = new Map<string, number>()
   /** Nodes that have dropped a message. They also ignore requests for missed votes. */
-  readonly #secretive = new Set<number>()
+  readonly #withholders = new Set<number>()
 
   private constructor(
-    readonly sandbox: OwnSandbox,
-    readonly words: OwnWords,
-    readonly names: readonly Name[]
+    readonly sandbox: RulesSandbox,
+    readonly script: CustomRules,
+    readonly functionNames: readonly FunctionName[]
   ) {}
 
   /**
    * @returns the rules, or a `bad-script` failure whose detail is a message for the user, with the
    *   line number if known
    */
-  static open(sandbox: OwnSandbox, words: OwnWords): Result<OwnRules> {
-    const question = viewOf('', { call: 'names', args: [] })
+  static open(sandbox: RulesSandbox, script: CustomRules): Result<CustomRulesRunner> {
+    const request = viewOf('', { call: 'names', args: [] })
     // Run the script alone first. Otherwise an unclosed bracket would be reported inside the
     // dispatch code.
-    const alone = sandbox.run(words.text, question).result
-    const result = alone.ok || alone.code === 'no-decide' ? sandbox.run(words.text + DISPATCH, question).result : alone
+    const alone = sandbox.run(script.text, request).result
+    const result = alone.ok || alone.code === 'no-decide' ? sandbox.run(script.text + DISPATCH, request).result : alone
     if (!result.ok) {
-      const line = lineOf(result.line, words.text)
+      const line = lineOf(result.line, script.text)
       return fail('bad-script', line === null ? result.message : `Line ${line}: ${result.message}`)
     }
-    const names = JSON.parse(result.json) as Name[]
-    if (names.length === 0) return fail('bad-script', 'The script must define at least one of the functions rank, taste and lie.')
-    return ok(new OwnRules(sandbox, words, names))
+    const functionNames = JSON.parse(result.json) as FunctionName[]
+    if (functionNames.length === 0) return fail('bad-script', 'The script must define at least one of the functions rank, taste and lie.')
+    return ok(new CustomRulesRunner(sandbox, script, functionNames))
   }
 
   /**
    * Whether the script defines the function and the run uses it. `rank` and `taste` apply only if
    * the script is selected as the run's rules.
    */
-  has(name: Name): boolean {
-    return this.names.includes(name) && (name === 'lie' || this.words.isRule)
+  has(name: FunctionName): boolean {
+    return this.functionNames.includes(name) && (name === 'lie' || this.script.isRule)
   }
 
   /** Registers the nodes of the run once their keys are known. */
-  seat(people: readonly { publicKey: Uint8Array; name: string }[]): void {
-    this.#people = people.map(({ name }, number) => ({ number, name }))
-    people.forEach(({ publicKey }, number) => this.#numbers.set(toHex(publicKey), number))
+  setNodes(nodes: readonly { publicKey: Uint8Array; name: string }[]): void {
+    this.#nodes = nodes.map(({ name }, number) => ({ number, name }))
+    nodes.forEach(({ publicKey }, number) => this.#numbers.set(toHex(publicKey), number))
   }
 
   /** @returns one result per argument list, or null if the script failed */
-  #ask(call: Name, luck: string, args: readonly (readonly unknown[])[]): unknown[] | null {
-    const { result } = this.sandbox.run(this.words.text + DISPATCH, viewOf(luck, { call, args }))
+  #callScript(call: FunctionName, randomSeed: string, args: readonly (readonly unknown[])[]): unknown[] | null {
+    const { result } = this.sandbox.run(this.script.text + DISPATCH, viewOf(randomSeed, { call, args }))
     if (result.ok) return JSON.parse(result.json) as unknown[]
-    this.#fail(result.message, lineOf(result.line, this.words.text))
+    this.#recordError(result.message, lineOf(result.line, this.script.text))
     return null
   }
 
-  #fail(text: string, line: number | null = null): void {
-    this.trouble ??= { at: this.now(), line, text }
+  #recordError(text: string, line: number | null = null): void {
+    this.firstError ??= { at: this.now(), line, text }
   }
 
-  #number(call: Name, value: unknown, otherwise: number): number {
+  #expectNumber(call: FunctionName, value: unknown, fallback: number): number {
     if (typeof value === 'number' && Number.isFinite(value)) return value
-    this.#fail(`${call} must return a number, but returned ${value === null ? 'nothing' : JSON.stringify(value)}.`)
-    return otherwise
+    this.#recordError(`${call} must return a number, but returned ${value === null ? 'nothing' : JSON.stringify(value)}.`)
+    return fallback
   }
 
   // ------------------------------------------------------------------------------------------ rank
@@ -134,20 +134,20 @@ export class OwnRules {
   }
 
   #ranking(parent: WorldState): RankedProposer[] {
-    const byTicket = byTicketOf(rankSeedOf(parent), parent.agents())
+    const byTicket = rankByTicket(rankSeedOf(parent), parent.agents())
     const height = parent.height + 1
     const args = byTicket.map(({ publicKey, ticket }) => {
       const made = parent.agent(publicKey)!.blocksMade
-      return [{ ...this.#people[this.#numbers.get(hexOf(publicKey))!]!, made, luck: ((ticket[0]! << 8) | ticket[1]!) % LUCK }, height]
+      return [{ ...this.#nodes[this.#numbers.get(cachedHex(publicKey))!]!, made, luck: ((ticket[0]! << 8) | ticket[1]!) % RANDOM_RANGE }, height]
     })
     // Every node makes the same call, so cache the result.
     const key = JSON.stringify(args)
     let order = this.#orders.get(key)
-    if (order === undefined) this.#orders.set(key, (order = this.#ask('rank', key, args)?.map(value => this.#number('rank', value, 0)) ?? null))
+    if (order === undefined) this.#orders.set(key, (order = this.#callScript('rank', key, args)?.map(value => this.#expectNumber('rank', value, 0)) ?? null))
     if (order === null) return byTicket
-    const places = order
+    const scores = order
     return byTicket
-      .map((ranked, i) => ({ ranked, place: places[i]!, i }))
+      .map((ranked, i) => ({ ranked, place: scores[i]!, i }))
       .sort((a, b) => a.place - b.place || a.i - b.i)
       .map(({ ranked }) => ranked)
   }
@@ -155,58 +155,58 @@ export class OwnRules {
   // ----------------------------------------------------------------------------------------- taste
 
   /** Returns the number of slots by which a node delays its vote for a block. */
-  taste(judge: number, header: Header): number {
-    const key = `${header.height}/${hexOf(header.proposer)}`
+  taste(voter: number, header: Header): number {
+    const key = `${header.height}/${cachedHex(header.proposer)}`
     let tastes = this.#tastes.get(key)
     if (tastes === undefined) {
-      const block = { height: header.height, rank: header.rank, maker: this.#people[this.#numbers.get(hexOf(header.proposer)) ?? 0]! }
-      const answers = this.#ask(
+      const block = { height: header.height, rank: header.rank, maker: this.#nodes[this.#numbers.get(cachedHex(header.proposer)) ?? 0]! }
+      const answers = this.#callScript(
         'taste',
         key,
-        this.#people.map(person => [person, block])
+        this.#nodes.map(node => [node, block])
       )
-      tastes = this.#people.map((_, i) => (answers === null ? 0 : Math.max(0, Math.min(MOST_SLOTS, Math.floor(this.#number('taste', answers[i], 0))))))
+      tastes = this.#nodes.map((_, i) => (answers === null ? 0 : Math.max(0, Math.min(MAX_TASTE_SLOTS, Math.floor(this.#expectNumber('taste', answers[i], 0))))))
       this.#tastes.set(key, tastes)
     }
-    return tastes[judge]!
+    return tastes[voter]!
   }
 
   // ------------------------------------------------------------------------------------------- lie
 
-  lie(from: number, to: number, message: SharedMessage, networkId: Uint8Array): Lied {
-    let lies = this.#lies.get(message)
-    if (lies === undefined) this.#lies.set(message, (lies = this.#liesOf(from, message, networkId)))
-    if (lies[to]!.isLost) this.#secretive.add(from)
-    return lies[to]!
+  tamper(from: number, to: number, message: SharedMessage, networkId: Uint8Array): Tampering {
+    let tamperings = this.#tamperings.get(message)
+    if (tamperings === undefined) this.#tamperings.set(message, (tamperings = this.#tamperingsOf(from, message, networkId)))
+    if (tamperings[to]!.isLost) this.#withholders.add(from)
+    return tamperings[to]!
   }
 
-  keepsSecrets(node: number): boolean {
-    return this.#secretive.has(node)
+  hasWithheld(node: number): boolean {
+    return this.#withholders.has(node)
   }
 
-  #liesOf(from: number, message: SharedMessage, networkId: Uint8Array): readonly Lied[] {
-    const about = aboutOf(message)
+  #tamperingsOf(from: number, message: SharedMessage, networkId: Uint8Array): readonly Tampering[] {
+    const description = describeMessage(message)
     const { decoded } = message.reading
-    if (about === null || !decoded.ok) return this.#people.map(() => HONEST)
-    if (decoded.value.kind === 'announce') this.#makers.set(toHex(blockHash(networkId, decoded.value.value.header)), from)
-    const maker = about.kind === 'block' ? from : this.#makers.get(toHex(about.hash!))
-    const what = { kind: about.kind, height: about.height, maker: maker === undefined ? null : this.#people[maker]! }
-    const answers = this.#ask(
+    if (description === null || !decoded.ok) return this.#nodes.map(() => UNTAMPERED)
+    if (decoded.value.kind === 'announce') this.#proposers.set(toHex(blockHash(networkId, decoded.value.value.header)), from)
+    const proposer = description.kind === 'block' ? from : this.#proposers.get(toHex(description.hash!))
+    const what = { kind: description.kind, height: description.height, maker: proposer === undefined ? null : this.#nodes[proposer]! }
+    const answers = this.#callScript(
       'lie',
-      `${about.kind}/${about.height}/${from}`,
-      this.#people.map(person => [this.#people[from]!, person, what])
+      `${description.kind}/${description.height}/${from}`,
+      this.#nodes.map(node => [this.#nodes[from]!, node, what])
     )
-    return this.#people.map((_, to) => this.#lied(answers?.[to] ?? null))
+    return this.#nodes.map((_, to) => this.#parseTampering(answers?.[to] ?? null))
   }
 
-  #lied(answer: unknown): Lied {
-    if (answer === null || answer === true) return HONEST
-    if (answer === false) return { ...HONEST, isLost: true }
-    if (answer === 'twice') return { ...HONEST, isDouble: true }
-    if (answer === 'change') return { ...HONEST, isChanged: true }
-    if (typeof answer === 'number' && answer >= 0) return { ...HONEST, lateMs: Math.min(LATEST_MS, Math.floor(answer)) }
-    this.#fail(`lie must return false, “twice”, “change” or a delay in milliseconds, but returned ${JSON.stringify(answer)}.`)
-    return HONEST
+  #parseTampering(answer: unknown): Tampering {
+    if (answer === null || answer === true) return UNTAMPERED
+    if (answer === false) return { ...UNTAMPERED, isLost: true }
+    if (answer === 'twice') return { ...UNTAMPERED, isDouble: true }
+    if (answer === 'change') return { ...UNTAMPERED, isChanged: true }
+    if (typeof answer === 'number' && answer >= 0) return { ...UNTAMPERED, lateMs: Math.min(MAX_DELAY_MS, Math.floor(answer)) }
+    this.#recordError(`lie must return false, “twice”, “change” or a delay in milliseconds, but returned ${JSON.stringify(answer)}.`)
+    return UNTAMPERED
   }
 }
 
@@ -214,4 +214,4 @@ export class OwnRules {
  * The sandbox seeds its random numbers from the head hash, so each call passes its own seed in that
  * field.
  */
-const viewOf = (luck: string, question: { call: Name | 'names'; args: unknown }): ScriptView => ({ head: { hash: luck }, ...question }) as unknown as ScriptView
+const viewOf = (randomSeed: string, request: { call: FunctionName | 'names'; args: unknown }): ScriptView => ({ head: { hash: randomSeed }, ...request }) as unknown as ScriptView

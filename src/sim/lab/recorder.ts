@@ -2,32 +2,32 @@
  * Records what the lab displays: every consensus message, and each node's notarisations,
  * finalisations and evidence. The data is stored in numeric columns to keep long runs small.
  */
-import { FATES, LAB_KINDS, MARKS } from '../../bridge/lab'
-import type { Fate, LabBlock, LabPiece, MarkColumns, MessageColumns } from '../../bridge/lab'
+import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '../../bridge/lab'
+import type { Fate, LabBlock, LabPiece, TraceEventColumns, MessageColumns } from '../../bridge/lab'
 import { toHex } from '../../core/bytes'
 import { blockHash } from '../../core/signing'
 import { LOST } from '../network'
 import type { SharedMessage } from '../sharedMessages'
-import type { Sent } from './hands'
+import type { SentMessage } from './hands'
 
 /** Placeholder details for a block that is referenced before it has been announced. */
-const UNSEEN = { maker: 0, rank: 0 }
+const UNANNOUNCED = { maker: 0, rank: 0 }
 
 type Rows<Columns> = { [name in keyof Columns]: number[] }
 
-const noMessages = (): Rows<MessageColumns> => ({ kind: [], height: [], from: [], to: [], nth: [], block: [], fate: [], sentAt: [], arriveAt: [] })
-const noMarks = (): Rows<MarkColumns> => ({ mark: [], node: [], height: [], block: [], at: [] })
+const emptyMessages = (): Rows<MessageColumns> => ({ kind: [], height: [], from: [], to: [], nth: [], block: [], fate: [], sentAt: [], arriveAt: [] })
+const emptyEvents = (): Rows<TraceEventColumns> => ({ mark: [], node: [], height: [], block: [], at: [] })
 
-export class Recorder {
-  #messages = noMessages()
-  #marks = noMarks()
+export class LabRecorder {
+  #messages = emptyMessages()
+  #events = emptyEvents()
   #blocks: LabBlock[] = []
   /** The index of each block seen so far, by hash. */
   readonly #numbers = new Map<string, number>()
   /**
    * Caches the block index of each announcement, because one announcement is sent to many nodes.
    */
-  readonly #shown = new WeakMap<SharedMessage, number>()
+  readonly #blockByMessage = new WeakMap<SharedMessage, number>()
 
   /**
    * @param start The virtual time at which the run began.
@@ -36,56 +36,56 @@ export class Recorder {
   constructor(
     readonly networkId: Uint8Array,
     readonly start: number,
-    readonly wayMs: number
+    readonly lostAfterMs: number
   ) {}
 
-  sent({ name, hash, message, sentAt, arriveAt, byHand }: Sent, why: Fate): void {
+  recordMessage({ name, hash, message, sentAt, arriveAt, userAction }: SentMessage, lossReason: Fate): void {
     const rows = this.#messages
-    rows.kind.push(LAB_KINDS.indexOf(name.kind))
+    rows.kind.push(LAB_MESSAGE_KINDS.indexOf(name.kind))
     rows.height.push(name.height)
     rows.from.push(name.from)
     rows.to.push(name.to)
     rows.nth.push(name.nth)
-    rows.block.push(name.kind === 'block' ? this.#show(message, name.from, sentAt) : this.#numberOf(toHex(hash), name.height, sentAt, UNSEEN))
-    rows.fate.push(FATES.indexOf(arriveAt === LOST ? why : byHand === 'change' ? 'changed' : 'arrived'))
+    rows.block.push(name.kind === 'block' ? this.#announcedBlock(message, name.from, sentAt) : this.#numberOf(toHex(hash), name.height, sentAt, UNANNOUNCED))
+    rows.fate.push(FATES.indexOf(arriveAt === LOST ? lossReason : userAction === 'change' ? 'changed' : 'arrived'))
     rows.sentAt.push(sentAt - this.start)
-    rows.arriveAt.push((arriveAt === LOST ? sentAt + this.wayMs : arriveAt) - this.start)
+    rows.arriveAt.push((arriveAt === LOST ? sentAt + this.lostAfterMs : arriveAt) - this.start)
   }
 
-  mark(kind: (typeof MARKS)[number], node: number, height: number, hash: string, now: number): void {
-    const rows = this.#marks
-    rows.mark.push(MARKS.indexOf(kind))
+  recordEvent(kind: (typeof TRACE_EVENT_KINDS)[number], node: number, height: number, hash: string, now: number): void {
+    const rows = this.#events
+    rows.mark.push(TRACE_EVENT_KINDS.indexOf(kind))
     rows.node.push(node)
     rows.height.push(height)
-    rows.block.push(this.#numberOf(hash, height, now, UNSEEN))
+    rows.block.push(this.#numberOf(hash, height, now, UNANNOUNCED))
     rows.at.push(now - this.start)
   }
 
-  #show(message: SharedMessage, maker: number, now: number): number {
-    let number = this.#shown.get(message)
+  #announcedBlock(message: SharedMessage, maker: number, now: number): number {
+    let number = this.#blockByMessage.get(message)
     if (number !== undefined) return number
     const { decoded } = message.reading
     if (!decoded.ok || decoded.value.kind !== 'announce') return 0
     const { header } = decoded.value.value
     number = this.#numberOf(toHex(blockHash(this.networkId, header)), header.height, now, { maker, rank: header.rank })
-    this.#shown.set(message, number)
+    this.#blockByMessage.set(message, number)
     return number
   }
 
-  #numberOf(hash: string, height: number, now: number, about: { maker: number; rank: number }): number {
+  #numberOf(hash: string, height: number, now: number, origin: { maker: number; rank: number }): number {
     let number = this.#numbers.get(hash)
     if (number === undefined) {
       this.#numbers.set(hash, (number = this.#numbers.size))
-      this.#blocks.push({ hash, height, madeAt: now - this.start, ...about })
+      this.#blocks.push({ hash, height, madeAt: now - this.start, ...origin })
     }
     return number
   }
 
   /** Returns and clears everything recorded since the last call. */
-  take(): Pick<LabPiece, 'messages' | 'marks' | 'blocks'> {
-    const [m, k, blocks] = [this.#messages, this.#marks, this.#blocks]
-    this.#messages = noMessages()
-    this.#marks = noMarks()
+  drain(): Pick<LabPiece, 'messages' | 'marks' | 'blocks'> {
+    const [m, e, blocks] = [this.#messages, this.#events, this.#blocks]
+    this.#messages = emptyMessages()
+    this.#events = emptyEvents()
     this.#blocks = []
     return {
       messages: {
@@ -100,11 +100,11 @@ export class Recorder {
         arriveAt: Uint32Array.from(m.arriveAt)
       },
       marks: {
-        mark: Uint8Array.from(k.mark),
-        node: Uint8Array.from(k.node),
-        height: Uint32Array.from(k.height),
-        block: Uint32Array.from(k.block),
-        at: Uint32Array.from(k.at)
+        mark: Uint8Array.from(e.mark),
+        node: Uint8Array.from(e.node),
+        height: Uint32Array.from(e.height),
+        block: Uint32Array.from(e.block),
+        at: Uint32Array.from(e.at)
       },
       blocks
     }

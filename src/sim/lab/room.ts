@@ -2,102 +2,102 @@
  * One lab run: real nodes in a simulation that a lab script describes. A run only moves forward,
  * and a changed script needs a new run.
  */
-import type { Act, Broken, LabPiece, LabRoom, LabScript, Lie } from '../../bridge/lab'
-import { LEAST_NODES, LEAST_PACE_MS, MOST_ACTS, MOST_NODES, MOST_PACE_MS, PACE_MS } from '../../bridge/lab'
+import type { LabAction, LabViolation, LabPiece, LabRoom, LabScript, ByzantineBehaviour } from '../../bridge/lab'
+import { MIN_LAB_NODES, MIN_PACE_MS, MAX_LAB_ACTIONS, MAX_LAB_NODES, MAX_PACE_MS, DEFAULT_PACE_MS } from '../../bridge/lab'
 import { nameAt } from '../../agent/names'
 import { FAMILIES, familyModule, parametersOf } from '../../core/families/registry'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { Genesis } from '../../core/schema'
 import type { Fault } from '../faultPlan'
-import { CALM, NO_AUTHORITY, STANDARD } from '../scenario'
-import type { LiarKind, Scenario } from '../scenario'
+import { FAULT_FREE, NO_AUTHORITY, STANDARD } from '../scenario'
+import type { AdversaryKind, Scenario } from '../scenario'
 import { SIM_EPOCH_MS, Simulation } from '../simulation'
 import type { SimObserver, SimPlatform } from '../simulation'
 import { Violation } from '../violation'
 import { digestOf } from './digest'
-import { LabHands } from './hands'
-import type { OwnRules } from './ownRules'
-import { Recorder } from './recorder'
+import { LabInterceptor } from './hands'
+import type { CustomRulesRunner } from './ownRules'
+import { LabRecorder } from './recorder'
 
 /**
  * Slots are as short as in a fast room, and latencies are long enough to see messages in flight.
  */
-const PACE = { slotMs: 1200, latencyMs: [30, 120] } as const
+const TIMING = { slotMs: 1200, latencyMs: [30, 120] } as const
 /**
  * The rules version is pinned so that a shared link keeps showing the same run when new rooms get
  * newer rules.
  */
-const LINKED_RULES = 5
+const PINNED_RULES_VERSION = 5
 /** A time after the end of every run, used for actions that never end. */
-const NEVER = 1_000_000_000
+const NEVER_MS = 1_000_000_000
 
 /** The `quiet` behaviour needs no adversary, because the interceptor drops the node's messages. */
-const LIARS: Record<Exclude<Lie, 'quiet'>, LiarKind> = { two: 'equivocate', height: 'height' }
+const ADVERSARY_OF_BEHAVIOUR: Record<Exclude<ByzantineBehaviour, 'quiet'>, AdversaryKind> = { two: 'equivocate', height: 'height' }
 
-const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most
+const isIntegerInRange = (value: number, min: number, max: number): boolean => Number.isInteger(value) && value >= min && value <= max
 
 /**
  * @returns the reason why the action is invalid in a run with `nodes` nodes, or null if it is valid
  */
-function wrong(act: Act, nodes: number): string | null {
-  const isNode = (node: number): boolean => isWhole(node, 0, nodes - 1)
-  const isTime = (time: number): boolean => isWhole(time, 0, NEVER)
-  if ('message' in act) {
-    const { from, to, height, nth } = act.message
-    if (!isNode(from) || !isNode(to) || from === to || !isWhole(height, 1, NEVER) || !isWhole(nth, 0, 255)) return 'there is no such message'
-    return act.do === 'late' && !isTime(act.ms) ? 'a delay must be a whole number of milliseconds' : null
+function validateAction(action: LabAction, nodes: number): string | null {
+  const isNode = (node: number): boolean => isIntegerInRange(node, 0, nodes - 1)
+  const isTime = (time: number): boolean => isIntegerInRange(time, 0, NEVER_MS)
+  if ('message' in action) {
+    const { from, to, height, nth } = action.message
+    if (!isNode(from) || !isNode(to) || from === to || !isIntegerInRange(height, 1, NEVER_MS) || !isIntegerInRange(nth, 0, 255)) return 'there is no such message'
+    return action.do === 'late' && !isTime(action.ms) ? 'a delay must be a whole number of milliseconds' : null
   }
-  if (!isTime(act.at) || ('until' in act && act.until !== null && (!isTime(act.until) || act.until < act.at)))
+  if (!isTime(action.at) || ('until' in action && action.until !== null && (!isTime(action.until) || action.until < action.at)))
     return 'times must be whole milliseconds, and the end must not be before the start'
-  if (act.do === 'split') return act.left.length > 0 && act.left.length < nodes && act.left.every(isNode) ? null : 'each side of a partition needs at least one of the run’s nodes'
-  return isNode(act.node) ? null : 'there is no such node'
+  if (action.do === 'split') return action.left.length > 0 && action.left.length < nodes && action.left.every(isNode) ? null : 'each side of a partition needs at least one of the run’s nodes'
+  return isNode(action.node) ? null : 'there is no such node'
 }
 
 /** Returns the nodes that have started to equivocate by the given time. */
-const twoFaced = (acts: readonly Act[], at: number): number[] => acts.flatMap(act => (act.do === 'lie' && act.how === 'two' && act.at <= at ? [act.node] : []))
+const equivocatorsAt = (actions: readonly LabAction[], at: number): number[] => actions.flatMap(action => (action.do === 'lie' && action.how === 'two' && action.at <= at ? [action.node] : []))
 
-function faultOf(act: Act, acts: readonly Act[]): Fault[] {
-  if ('message' in act) return []
-  const { at } = act
-  if (act.do === 'lie') return act.how === 'quiet' ? [] : [{ kind: 'liar', node: act.node, lie: LIARS[act.how], at }]
-  const until = act.until ?? NEVER
-  switch (act.do) {
+function faultsOf(action: LabAction, actions: readonly LabAction[]): Fault[] {
+  if ('message' in action) return []
+  const { at } = action
+  if (action.do === 'lie') return action.how === 'quiet' ? [] : [{ kind: 'liar', node: action.node, lie: ADVERSARY_OF_BEHAVIOUR[action.how], at }]
+  const until = action.until ?? NEVER_MS
+  switch (action.do) {
     case 'off':
-      return [{ kind: 'crash', node: act.node, writes: 'kept', at, until }]
+      return [{ kind: 'crash', node: action.node, writes: 'kept', at, until }]
     case 'forget':
-      return [{ kind: 'wipe', node: act.node, backup: false, at, until }]
+      return [{ kind: 'wipe', node: action.node, backup: false, at, until }]
     case 'slow':
-      return [{ kind: 'slow', node: act.node, ms: act.ms, at, until }]
+      return [{ kind: 'slow', node: action.node, ms: action.ms, at, until }]
     case 'split':
-      return [{ kind: 'partition', left: act.left, both: twoFaced(acts, at), oneWay: false, at, until }]
+      return [{ kind: 'partition', left: action.left, both: equivocatorsAt(actions, at), oneWay: false, at, until }]
   }
 }
 
 /** @returns the scenario, or a `bad-run` failure with the reason if the script is invalid */
-export function scenarioOf({ family, mode, seed, nodes, acts, pace = PACE_MS }: LabScript): Result<Scenario> {
+export function scenarioOfScript({ family, mode, seed, nodes, acts: actions, pace = DEFAULT_PACE_MS }: LabScript): Result<Scenario> {
   const module = familyModule(family)
-  const number = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
-  if (module?.modes[number] === undefined) return fail('bad-run', `there is no family ${[family, mode].join(' ').trim()}`)
-  if (!isWhole(nodes, LEAST_NODES, MOST_NODES)) return fail('bad-run', `a run must have ${LEAST_NODES} to ${MOST_NODES} nodes`)
-  if (!isWhole(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
-  if (!isWhole(pace, LEAST_PACE_MS, MOST_PACE_MS)) return fail('bad-run', `the block interval must be ${LEAST_PACE_MS / 1000} to ${MOST_PACE_MS / 1000} seconds`)
-  if (acts.length > MOST_ACTS) return fail('bad-run', `a run can have at most ${MOST_ACTS} actions`)
-  for (const [i, act] of acts.entries()) {
-    const reason = wrong(act, nodes)
+  const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
+  if (module?.modes[modeIndex] === undefined) return fail('bad-run', `there is no family ${[family, mode].join(' ').trim()}`)
+  if (!isIntegerInRange(nodes, MIN_LAB_NODES, MAX_LAB_NODES)) return fail('bad-run', `a run must have ${MIN_LAB_NODES} to ${MAX_LAB_NODES} nodes`)
+  if (!isIntegerInRange(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
+  if (!isIntegerInRange(pace, MIN_PACE_MS, MAX_PACE_MS)) return fail('bad-run', `the block interval must be ${MIN_PACE_MS / 1000} to ${MAX_PACE_MS / 1000} seconds`)
+  if (actions.length > MAX_LAB_ACTIONS) return fail('bad-run', `a run can have at most ${MAX_LAB_ACTIONS} actions`)
+  for (const [i, action] of actions.entries()) {
+    const reason = validateAction(action, nodes)
     if (reason !== null) return fail('bad-run', `action ${i + 1}: ${reason}`)
   }
   return ok({
     ...STANDARD,
-    ...CALM,
+    ...FAULT_FREE,
     ...NO_AUTHORITY,
-    ...PACE,
+    ...TIMING,
     blockIntervalMs: pace,
     // Storage latency is constant, so that all randomness depends only on message names.
     diskMs: [3, 3],
-    rules: LINKED_RULES,
+    rules: PINNED_RULES_VERSION,
     family,
-    mode: number,
+    mode: modeIndex,
     seed,
     nodes,
     byzantine: 0,
@@ -109,23 +109,23 @@ export function scenarioOf({ family, mode, seed, nodes, acts, pace = PACE_MS }: 
 }
 
 /** Adds the custom `rank` and `taste` functions to a scenario, if the run uses them. */
-function withOwn(scenario: Scenario, own: OwnRules, names: readonly string[]): Scenario {
+function withCustomRules(scenario: Scenario, customRules: CustomRulesRunner, names: readonly string[]): Scenario {
   return {
     ...scenario,
     genesis: signers => {
-      own.seat(signers.map(({ publicKey }, node) => ({ publicKey, name: names[node] || nameAt(node) })))
+      customRules.setNodes(signers.map(({ publicKey }, node) => ({ publicKey, name: names[node] || nameAt(node) })))
       return scenario.genesis?.(signers) ?? {}
     },
-    ...(own.has('rank')
+    ...(customRules.has('rank')
       ? {
           familyOf: (genesis: Genesis) => {
-            const family = own.family(genesis.config, genesis)
+            const family = customRules.family(genesis.config, genesis)
             return () => family
           }
         }
       : {}),
-    ...(own.has('taste')
-      ? { mutant: { name: 'own', breaks: 'nothing: it only delays votes (R8)', finds: [], taste: (node, header) => own.taste(node, header) } }
+    ...(customRules.has('taste')
+      ? { mutant: { name: 'own', breaks: 'nothing: it only delays votes (R8)', finds: [], taste: (node, header) => customRules.taste(node, header) } }
       : {})
   }
 }
@@ -133,40 +133,40 @@ function withOwn(scenario: Scenario, own: OwnRules, names: readonly string[]): S
 export class LabRun {
   readonly simulation: Simulation
   readonly about: LabRoom
-  readonly #recorder: Recorder
-  #broken: Broken | null = null
+  readonly #recorder: LabRecorder
+  #firstViolation: LabViolation | null = null
   /**
    * Set when a violation has aborted the simulation, after which further results would be
    * meaningless.
    */
-  #isOver = false
+  #hasHalted = false
 
   constructor(
     readonly scenario: Scenario,
     readonly script: LabScript,
     platform: SimPlatform,
-    readonly own: OwnRules | null = null
+    readonly customRules: CustomRulesRunner | null = null
   ) {
     const { nodes, seed, latencyMs, blockIntervalMs, mode } = scenario
-    const silent = script.acts.filter(act => act.do === 'lie' && act.how === 'quiet')
-    const hands = new LabHands(seed, nodes, script.acts, sent => {
+    const silent = script.acts.filter(action => action.do === 'lie' && action.how === 'quiet')
+    const interceptor = new LabInterceptor(seed, nodes, script.acts, sent => {
       const { from, to } = sent.name
       const isOff = !this.simulation.nodes[to]!.online
-      this.#recorder.sent(sent, isOff ? 'off' : this.simulation.network.isCut(from, to) ? 'cut' : 'lost')
+      this.#recorder.recordMessage(sent, isOff ? 'off' : this.simulation.network.isPartitioned(from, to) ? 'cut' : 'lost')
     })
-    hands.isQuiet = (node, now) => silent.some(act => 'node' in act && act.node === node && now >= SIM_EPOCH_MS + act.at)
-    if (own !== null) {
-      hands.lie = own.has('lie') ? (from, to, message) => own.lie(from, to, message, this.simulation.rules.networkId) : null
-      hands.keepsSecrets = node => own.keepsSecrets(node)
+    interceptor.isQuiet = (node, now) => silent.some(action => 'node' in action && action.node === node && now >= SIM_EPOCH_MS + action.at)
+    if (customRules !== null) {
+      interceptor.tamper = customRules.has('lie') ? (from, to, message) => customRules.tamper(from, to, message, this.simulation.rules.networkId) : null
+      interceptor.hasWithheld = node => customRules.hasWithheld(node)
     }
     this.simulation = new Simulation(
-      own === null ? scenario : withOwn(scenario, own, script.own?.names ?? []),
-      { ...platform, hands },
+      customRules === null ? scenario : withCustomRules(scenario, customRules, script.own?.names ?? []),
+      { ...platform, interceptor },
       this.#observer(),
-      script.acts.flatMap(act => faultOf(act, script.acts))
+      script.acts.flatMap(action => faultsOf(action, script.acts))
     )
-    if (own !== null) own.now = () => this.simulation.now - SIM_EPOCH_MS
-    this.#recorder = new Recorder(this.simulation.rules.networkId, SIM_EPOCH_MS, latencyMs[1])
+    if (customRules !== null) customRules.now = () => this.simulation.now - SIM_EPOCH_MS
+    this.#recorder = new LabRecorder(this.simulation.rules.networkId, SIM_EPOCH_MS, latencyMs[1])
     const quorum = Math.floor((2 * nodes) / 3) + 1
     const rules = { family: scenario.family, mode: familyModule(scenario.family)!.modes[mode]! }
     const families = FAMILIES.map(module => ({ name: module.name, modes: [...module.modes], parameters: parametersOf(module, module.defaultConfig(0)) }))
@@ -176,15 +176,15 @@ export class LabRun {
   #observer(): SimObserver {
     return {
       event: (node, event, now) => {
-        if (event.kind === 'notarised') this.#recorder.mark('proved', node, event.height, event.hash, now)
-        if (event.kind === 'final' || event.kind === 'evidence') this.#recorder.mark(event.kind, node, event.height, event.hash, now)
+        if (event.kind === 'notarised') this.#recorder.recordEvent('proved', node, event.height, event.hash, now)
+        if (event.kind === 'final' || event.kind === 'evidence') this.#recorder.recordEvent(event.kind, node, event.height, event.hash, now)
       },
-      violation: violation => this.#break(violation)
+      violation: violation => this.#recordViolation(violation)
     }
   }
 
-  #break({ invariant, message }: Violation): void {
-    this.#broken ??= { at: this.simulation.now - SIM_EPOCH_MS, isFork: invariant === 'S1', text: message }
+  #recordViolation({ invariant, message }: Violation): void {
+    this.#firstViolation ??= { at: this.simulation.now - SIM_EPOCH_MS, isFork: invariant === 'S1', text: message }
   }
 
   /**
@@ -193,12 +193,12 @@ export class LabRun {
    */
   play(until: number): LabPiece {
     try {
-      if (!this.#isOver) this.simulation.runUntil(SIM_EPOCH_MS + until)
+      if (!this.#hasHalted) this.simulation.runUntil(SIM_EPOCH_MS + until)
     } catch (error) {
       if (!(error instanceof Violation)) throw error
-      this.#isOver = true
-      this.#break(error)
+      this.#hasHalted = true
+      this.#recordViolation(error)
     }
-    return { until, ...this.#recorder.take(), digest: digestOf(this.simulation.result().logHash), broken: this.#broken, trouble: this.own?.trouble ?? null }
+    return { until, ...this.#recorder.drain(), digest: digestOf(this.simulation.result().logHash), broken: this.#firstViolation, trouble: this.customRules?.firstError ?? null }
   }
 }

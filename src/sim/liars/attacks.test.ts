@@ -1,30 +1,30 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { LEAVING_RULES, STATE_VERSION } from '../../core/state/version'
-import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { checkPlan } from '../faultPlan'
 import { MODEL_VRF } from '../modelVrf'
 import { decodeRun, encodeRun } from '../runFile'
-import { CALM, LIAR_KINDS, STANDARD } from '../scenario'
-import type { LiarKind } from '../scenario'
+import { FAULT_FREE, ADVERSARY_KINDS, STANDARD } from '../scenario'
+import type { AdversaryKind } from '../scenario'
 import { SIM_EPOCH_MS, Simulation } from '../simulation'
 import { attackRun } from './attacks'
 
-const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
-const attack = (lie: LiarKind, virtualMs: number, change = {}) =>
-  attackRun({ lie, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const attack = (behaviour: AdversaryKind, virtualMs: number, change = {}) =>
+  attackRun({ behaviour, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
 
 describe('attacks', () => {
   it('builds a run for every behaviour that survives a round trip through a run file', () => {
-    for (const lie of LIAR_KINDS) {
-      const run = attack(lie, 60_000)
+    for (const behaviour of ADVERSARY_KINDS) {
+      const run = attack(behaviour, 60_000)
       expect(checkPlan(run.plan, run.scenario.nodes)).toEqual(run.plan)
-      expect(decodeRun(encodeRun(run)), lie).toEqual(run)
+      expect(decodeRun(encodeRun(run)), behaviour).toEqual(run)
     }
   })
 
-  it.each<LiarKind>(['lateShow', 'phantom', 'gate', 'clone'])('the %s attack violates no safety invariant while f < n/3', lie => {
-    const run = attack(lie, 60_000)
+  it.each<AdversaryKind>(['lateShow', 'phantom', 'gate', 'clone'])('the %s attack violates no safety invariant while f < n/3', behaviour => {
+    const run = attack(behaviour, 60_000)
     const scenario = { ...run.scenario, rowLimit: 0, singleProposal: false, pauseLimitMs: 0, keepsSeats: false }
     const simulation = new Simulation(scenario, platform, {}, run.plan)
     simulation.runUntil(SIM_EPOCH_MS + 60_000)
@@ -35,13 +35,13 @@ describe('attacks', () => {
     const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
     const anchors: string[] = []
     const simulation = new Simulation(scenario, platform, { event: (_, { kind }) => kind === 'anchored' && anchors.push(kind) }, plan)
-    let longestRow = 0
+    let largestJump = 0
     for (let height = 0; simulation.now < SIM_EPOCH_MS + 60_000;) {
       simulation.runUntil(simulation.now + 100)
-      longestRow = Math.max(longestRow, simulation.checkers.height - height)
+      largestJump = Math.max(largestJump, simulation.checkers.height - height)
       height = simulation.checkers.height
     }
-    expect(longestRow).toBeGreaterThan(3)
+    expect(largestJump).toBeGreaterThan(3)
     expect(anchors).toEqual([])
   })
 
@@ -56,12 +56,12 @@ describe('attacks', () => {
   })
 
   it('forwards gossip to a node that the author cannot reach, with few duplicates', () => {
-    const heights = [true, false].map(handsOn => {
-      const simulation = new Simulation({ ...STANDARD, ...CALM, seed: 1, nodes: 4, virtualMs: 40_000, handsOn, rules: STATE_VERSION }, platform, {}, [])
+    const heights = [true, false].map(forwardsGossip => {
+      const simulation = new Simulation({ ...STANDARD, ...FAULT_FREE, seed: 1, nodes: 4, virtualMs: 40_000, handsOn: forwardsGossip, rules: STATE_VERSION }, platform, {}, [])
       // Node 3 is connected only to node 2.
-      simulation.network.split([3], false, [2])
+      simulation.network.partition([3], false, [2])
       simulation.runUntil(SIM_EPOCH_MS + 40_000)
-      return [simulation.nodes[3]!.core.tree.final.height, simulation.refusals.get('duplicate') ?? 0]
+      return [simulation.nodes[3]!.core.tree.final.height, simulation.rejections.get('duplicate') ?? 0]
     })
     expect(heights[0]![0]).toBeGreaterThan(15)
     expect(heights[0]![1]).toBeLessThan(heights[0]![0]! * 10)

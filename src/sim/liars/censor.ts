@@ -9,16 +9,16 @@
  * - `upstart` is a `censor` that joins a stake-weighted room with a new key and no funds. It
  *   registers a plot, earns a deposit, and takes over the validator set.
  */
-import { equalBytes, hexOf } from '../../core/bytes'
+import { equalBytes, cachedHex } from '../../core/bytes'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import { DepositPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { TX_DEPOSIT, TX_PLOT } from '../../core/state/transactions'
 import type { Intent } from '../../node/messages'
 import type { Topic } from '../../node/ports'
-import { composed } from '../../node/wishes/payloads'
-import { Liar } from './liar'
-import type { Said } from './liar'
+import { composeIntent } from '../../node/wishes/payloads'
+import { Adversary } from './liar'
+import type { OutgoingMessage } from './liar'
 import { leafFunctionFor } from '../../core/space'
 
 /** The plot size that an `upstart` registers, which is 64 times the default. */
@@ -27,13 +27,13 @@ const PLOT_SEED = new Uint8Array(32).fill(7)
 /** The smallest deposit that grants a vote, in thousandths of a unit. */
 const DEPOSIT = 1_000_000n
 
-export class Censor extends Liar {
+export class Censor extends Adversary {
   #root: Uint8Array | null = null
 
-  override react(): Said[] {
-    const victim = this.kind === 'starve' ? this.#members.find(key => key !== hexOf(this.signer.publicKey)) : undefined
-    const isWelcome = ({ sender }: Transaction): boolean => equalBytes(sender, this.signer.publicKey) || (this.kind === 'starve' && hexOf(sender) !== victim)
-    if (this.core.mempool.size > 0) this.core.mempool.prune(transaction => !isWelcome(transaction))
+  override react(): OutgoingMessage[] {
+    const victim = this.kind === 'starve' ? this.#members.find(key => key !== cachedHex(this.signer.publicKey)) : undefined
+    const isAllowed = ({ sender }: Transaction): boolean => equalBytes(sender, this.signer.publicKey) || (this.kind === 'starve' && cachedHex(sender) !== victim)
+    if (this.core.mempool.size > 0) this.core.mempool.prune(transaction => !isAllowed(transaction))
     return []
   }
 
@@ -42,18 +42,18 @@ export class Censor extends Liar {
     return [...(rounds.setAt(rounds.round)?.weights.keys() ?? [])]
   }
 
-  override say(topic: Topic, bytes: Uint8Array): Said[] {
-    const isAlone = this.lies && this.#members.length === 1 && this.core.rounds.isValidator(this.core.rounds.round)
+  override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    const isAlone = this.isActive && this.#members.length === 1 && this.core.rounds.isValidator(this.core.rounds.round)
     return isAlone ? this.equivocate(topic, bytes) : [{ topic, bytes, to: this.others }]
   }
 
-  override wish(): Intent | null {
+  override nextIntent(): Intent | null {
     const { publicKey } = this.signer
     const own = this.kind === 'upstart' ? this.core.agent(publicKey) : null
     if (own === null || this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT || kind === TX_DEPOSIT)) return null
     const { state } = this.core.head()
     const plots = state?.plots() ?? []
-    const leafFunction = leafFunctionFor(state?.asksForPages ?? true)
+    const leafFunction = leafFunctionFor(state?.requiresPagedPlots ?? true)
     if (!plots.some(({ owner, leaves }) => leaves === UPSTART_LEAVES && equalBytes(owner, publicKey)))
       return {
         kind: 'plot',
@@ -62,6 +62,6 @@ export class Censor extends Liar {
         leafFunction,
         root: (this.#root ??= plotRoot(publicKey, PLOT_SEED, UPSTART_LEAVES, leafFunction))
       }
-    return own.deposit === 0n && own.balance >= DEPOSIT ? composed(TX_DEPOSIT, DepositPayload, { amount: DEPOSIT }) : null
+    return own.deposit === 0n && own.balance >= DEPOSIT ? composeIntent(TX_DEPOSIT, DepositPayload, { amount: DEPOSIT }) : null
   }
 }

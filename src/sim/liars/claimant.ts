@@ -11,32 +11,32 @@ import { TX_PLOT } from '../../core/state/transactions'
 import type { MessageOf } from '../../core/wire'
 import type { Intent, ReplyName } from '../../node/messages'
 import type { Topic } from '../../node/ports'
-import { Liar } from './liar'
-import type { Said } from './liar'
+import { Adversary } from './liar'
+import type { OutgoingMessage } from './liar'
 
 /** Used as both the seed and the root of the fake plot. */
-const MADE_UP = new Uint8Array(32).fill(7)
+const FAKE_PLOT_BYTES = new Uint8Array(32).fill(7)
 
-export class Claimant extends Liar {
+export class Claimant extends Adversary {
   /**
    * Suppresses its proposals as well as its votes, because a proposal carries a certificate that
    * could contain its vote.
    */
-  override say(topic: Topic, bytes: Uint8Array): Said[] {
-    return this.lies && (topic === 'vote' || topic === 'announce') ? [] : [{ topic, bytes, to: this.others }]
+  override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    return this.isActive && (topic === 'vote' || topic === 'announce') ? [] : [{ topic, bytes, to: this.others }]
   }
 
   /** Withholds replies about open rounds, which would also reveal its votes. */
-  override answer(truth: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
-    return this.lies && truth.kind === 'roundsReply' ? null : truth
+  override answer(honestReply: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
+    return this.isActive && honestReply.kind === 'roundsReply' ? null : honestReply
   }
 
-  override wish(): Intent | null {
+  override nextIntent(): Intent | null {
     const { publicKey } = this.signer
     const { state } = this.core.head()
-    const isAsked = this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT)
-    if (state === null || state.agent(publicKey) === null || isAsked) return null
-    if (state.plots().some(({ owner, seed }) => equalBytes(owner, publicKey) && equalBytes(seed, MADE_UP))) return null
-    return { kind: 'plot', seed: MADE_UP, leaves: MAX_PLOT_LEAVES, leafFunction: leafFunctionFor(state.asksForPages), root: MADE_UP }
+    const isPending = this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT)
+    if (state === null || state.agent(publicKey) === null || isPending) return null
+    if (state.plots().some(({ owner, seed }) => equalBytes(owner, publicKey) && equalBytes(seed, FAKE_PLOT_BYTES))) return null
+    return { kind: 'plot', seed: FAKE_PLOT_BYTES, leaves: MAX_PLOT_LEAVES, leafFunction: leafFunctionFor(state.requiresPagedPlots), root: FAKE_PLOT_BYTES }
   }
 }

@@ -2,15 +2,15 @@
  * Maps each Byzantine behaviour to the class that implements it. The base class implements all
  * behaviours that are not listed.
  */
-import type { LiarKind } from '../scenario'
+import type { AdversaryKind } from '../scenario'
 import { Censor } from './censor'
 import { Claimant } from './claimant'
 import { Echo } from './echo'
-import { Liar } from './liar'
+import { Adversary } from './liar'
 import { Phantom } from './phantom'
 import { Spoiler } from './spoiler'
 
-const CLASSES: Partial<Record<LiarKind, typeof Liar>> = {
+const CLASSES: Partial<Record<AdversaryKind, typeof Adversary>> = {
   lateShow: Spoiler,
   heldVote: Spoiler,
   censor: Censor,
@@ -21,4 +21,4 @@ const CLASSES: Partial<Record<LiarKind, typeof Liar>> = {
   echo: Echo
 }
 
-export const liarOf = (kind: LiarKind): typeof Liar => CLASSES[kind] ?? Liar
+export const adversaryClassFor = (kind: AdversaryKind): typeof Adversary => CLASSES[kind] ?? Adversary

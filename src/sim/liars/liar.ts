@@ -21,10 +21,10 @@ import type { NodeCore } from '../../node/nodeCore'
 import type { Intent, ReplyName } from '../../node/messages'
 import type { Topic } from '../../node/ports'
 import type { Random } from '../random'
-import type { LiarKind } from '../scenario'
+import type { AdversaryKind } from '../scenario'
 
 /** A message that an adversary sends to a chosen set of nodes. */
-export interface Said {
+export interface OutgoingMessage {
   topic: Topic
   bytes: Uint8Array
   to: readonly number[]
@@ -33,7 +33,7 @@ export interface Said {
 }
 
 /** What the adversaries of a run know about each other and about the network. */
-export interface Cabal {
+export interface Coalition {
   readonly signers: readonly Signer[]
   /** The indices of the honest nodes. */
   readonly honest: readonly number[]
@@ -45,9 +45,9 @@ export interface Cabal {
  * Number of messages that `replay` retains, enough for several heights. The oldest are evicted
  * first.
  */
-const KEPT_MESSAGES = 512
+const MAX_CAPTURED_MESSAGES = 512
 /** Number of captured messages that `replay` resends with each of its own. */
-const REPLAYED_AT_ONCE = 3
+const REPLAYS_PER_MESSAGE = 3
 /**
  * Number of block variants that `grind` tries. It would almost always win with this many if the
  * lowest hash decided the rank.
@@ -57,7 +57,7 @@ const GRIND_VARIANTS = 16
  * The fraction of manifests that `lyingSnapshot` corrupts. It leaves the others intact so that
  * peers proceed to request chunks.
  */
-const DAMAGED_MANIFESTS = 300
+const CORRUPT_MANIFEST_PERMILLE = 300
 /** Number of agents that `sybil` registers, enough to outnumber the members of a small room. */
 const MAX_SYBILS = 8
 /**
@@ -66,7 +66,7 @@ const MAX_SYBILS = 8
  */
 const INTERVALS_AHEAD = 30
 /** Number of earlier proposals and claims that `impostor` retains. */
-const KEPT_CLAIMS = 64
+const MAX_CAPTURED_CLAIMS = 64
 /** Number of orphan blocks that `flood` sends with each of its own messages. */
 const FLOOD_BLOCKS = 4
 /**
@@ -80,20 +80,20 @@ const FLOOD_TRANSACTIONS = 4
  */
 const FLOOD_HEIGHT = 200
 
-export class Liar {
-  readonly #heard: { topic: Topic; bytes: Uint8Array }[] = []
+export class Adversary {
+  readonly #captured: { topic: Topic; bytes: Uint8Array }[] = []
   readonly #sybils: Signer[] = []
   /**
    * For `impostor`, the proposals that it will imitate. The next field holds its own earlier turns.
    */
-  #toTake: Announce[] = []
-  readonly #shown: Turn[] = []
-  #lastTaken = 0
+  #toImpersonate: Announce[] = []
+  readonly #ownPastTurns: Turn[] = []
+  #lastImpersonatedHeight = 0
   #flooded = 0
   /** The heights at which this adversary ranked first and made honest nodes vote for two blocks. */
-  readonly spoilt = new Set<number>()
+  readonly disruptedHeights = new Set<number>()
   /** While false, the adversary passes its node's messages through unchanged. */
-  lies = false
+  isActive = false
 
   /**
    * @param core the wrapped node, which is replaced on restart while the adversary keeps its own
@@ -101,63 +101,63 @@ export class Liar {
    * @param others the indices of all other nodes
    */
   constructor(
-    readonly kind: LiarKind,
+    readonly kind: AdversaryKind,
     public core: NodeCore,
     readonly signer: Signer,
     readonly others: readonly number[],
     readonly random: Random,
-    readonly cabal: Cabal
+    readonly cabal: Coalition
   ) {}
 
   /**
    * Observes a message from a peer or from the wrapped node. This is also called before the
    * adversary is active.
    */
-  hear(topic: Topic, bytes: Uint8Array): void {
-    if (this.kind === 'impostor' && topic === 'announce') this.#lookAt(bytes)
+  observe(topic: Topic, bytes: Uint8Array): void {
+    if (this.kind === 'impostor' && topic === 'announce') this.#captureProposal(bytes)
     if (this.kind !== 'replay') return
-    this.#heard.push({ topic, bytes })
-    if (this.#heard.length > KEPT_MESSAGES) this.#heard.shift()
+    this.#captured.push({ topic, bytes })
+    if (this.#captured.length > MAX_CAPTURED_MESSAGES) this.#captured.shift()
   }
 
   /** Returns the messages to send when the wrapped node publishes `bytes`. */
-  say(topic: Topic, bytes: Uint8Array): Said[] {
-    const plain: Said = { topic, bytes, to: this.others }
-    this.hear(topic, bytes)
-    if (!this.lies) return [plain]
+  onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    const original: OutgoingMessage = { topic, bytes, to: this.others }
+    this.observe(topic, bytes)
+    if (!this.isActive) return [original]
     switch (this.kind) {
       case 'silent':
-        return topic === 'tx' ? [plain] : []
+        return topic === 'tx' ? [original] : []
       case 'withhold':
-        return [{ ...plain, to: this.others.filter(() => this.random.chance(400)) }]
+        return [{ ...original, to: this.others.filter(() => this.random.chance(400)) }]
       case 'forge':
-        return [plain, { topic, bytes: this.#damaged(bytes), to: this.others }]
+        return [original, { topic, bytes: this.#corrupt(bytes), to: this.others }]
       case 'height':
-        return topic === 'presence' ? [{ ...plain, bytes: this.#boast(bytes) }] : [plain]
+        return topic === 'presence' ? [{ ...original, bytes: this.#inflateFinalHeight(bytes) }] : [original]
       case 'doubleVote':
-        return topic === 'vote' ? this.#everyVote() : [plain]
+        return topic === 'vote' ? this.#voteForAllBlocks() : [original]
       case 'replay':
-        return [plain, ...this.#replayed()]
+        return [original, ...this.#replayed()]
       case 'grind':
-        return topic === 'announce' ? [{ ...plain, bytes: this.#ground(bytes) }] : [plain]
+        return topic === 'announce' ? [{ ...original, bytes: this.#grind(bytes) }] : [original]
       case 'sybil':
-        return topic === 'presence' ? [plain, ...this.#register()] : [plain]
+        return topic === 'presence' ? [original, ...this.#registerSybil()] : [original]
       case 'ahead':
-        return topic === 'announce' ? [{ ...plain, bytes: this.#fromTheFuture(bytes) }] : [plain]
+        return topic === 'announce' ? [{ ...original, bytes: this.#postdate(bytes) }] : [original]
       case 'impostor':
         // Suppress the node's own proposal, because a second block on the same parent would be
         // evidence of equivocation.
-        return [...(topic === 'announce' ? [] : [plain]), ...this.#takenOver()]
+        return [...(topic === 'announce' ? [] : [original]), ...this.#impersonate()]
       case 'foreign':
-        return topic === 'presence' ? [plain, ...this.#foreignHeartbeat()] : [plain]
+        return topic === 'presence' ? [original, ...this.#foreignHeartbeat()] : [original]
       case 'flood':
-        return [plain, ...this.#flood()]
+        return [original, ...this.#flood()]
       case 'twoFaces':
-        return topic === 'announce' ? this.#twoFaces(bytes) : topic === 'vote' ? [] : [plain]
+        return topic === 'announce' ? this.#splitProposal(bytes) : topic === 'vote' ? [] : [original]
       case 'equivocate':
         return this.equivocate(topic, bytes)
       default:
-        return [plain]
+        return [original]
     }
   }
 
@@ -165,7 +165,7 @@ export class Liar {
    * Returns extra messages to send. Called after each input to the wrapped node while the adversary
    * is active.
    */
-  react(): Said[] {
+  react(): OutgoingMessage[] {
     return []
   }
 
@@ -173,7 +173,7 @@ export class Liar {
    * Returns a transaction intent for the wrapped node to submit, or null. Called only while the
    * adversary is active.
    */
-  wish(): Intent | null {
+  nextIntent(): Intent | null {
     return null
   }
 
@@ -181,41 +181,41 @@ export class Liar {
    * Returns the peers to which the active adversary forwards the gossip of other nodes, in
    * scenarios that forward gossip.
    */
-  handsOnTo(_topic: Topic): readonly number[] {
+  forwardTargets(_topic: Topic): readonly number[] {
     return this.kind === 'gate' ? [] : this.others
   }
 
-  protected equivocate(topic: Topic, bytes: Uint8Array): Said[] {
-    if (topic === 'vote') return this.#everyVote()
-    return topic === 'announce' ? this.#twoFaces(bytes) : [{ topic, bytes, to: this.others }]
+  protected equivocate(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    if (topic === 'vote') return this.#voteForAllBlocks()
+    return topic === 'announce' ? this.#splitProposal(bytes) : [{ topic, bytes, to: this.others }]
   }
 
   /** Returns the reply to send in place of the honest one, or null to send no reply. */
-  answer(truth: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
-    const { kind, value } = truth
-    if (!this.lies) return truth
+  answer(honestReply: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
+    const { kind, value } = honestReply
+    if (!this.isActive) return honestReply
     if (this.kind === 'silent') return null
-    if (this.kind === 'stalledServer') return kind === 'chunksReply' || kind === 'manifestReply' ? null : truth
-    if (this.kind !== 'lyingSnapshot') return truth
-    if (kind === 'chunksReply') return { kind, value: { chunks: value.chunks.map(chunk => (chunk.length === 0 ? chunk : this.#damaged(chunk))) } }
-    if (kind !== 'manifestReply' || !this.random.chance(DAMAGED_MANIFESTS) || value.manifest.length === 0) return truth
-    return { kind, value: { ...value, manifest: this.#damaged(value.manifest) } }
+    if (this.kind === 'stalledServer') return kind === 'chunksReply' || kind === 'manifestReply' ? null : honestReply
+    if (this.kind !== 'lyingSnapshot') return honestReply
+    if (kind === 'chunksReply') return { kind, value: { chunks: value.chunks.map(chunk => (chunk.length === 0 ? chunk : this.#corrupt(chunk))) } }
+    if (kind !== 'manifestReply' || !this.random.chance(CORRUPT_MANIFEST_PERMILLE) || value.manifest.length === 0) return honestReply
+    return { kind, value: { ...value, manifest: this.#corrupt(value.manifest) } }
   }
 
-  #damaged(bytes: Uint8Array): Uint8Array {
+  #corrupt(bytes: Uint8Array): Uint8Array {
     const copy = bytes.slice()
     const at = this.random.below(copy.length)
     copy[at] = copy[at]! ^ (1 << this.random.below(8))
     return copy
   }
 
-  #replayed(): Said[] {
-    if (this.#heard.length === 0) return []
-    return Array.from({ length: REPLAYED_AT_ONCE }, () => ({ ...this.random.pick(this.#heard), to: this.others.filter(() => this.random.chance(500)) }))
+  #replayed(): OutgoingMessage[] {
+    if (this.#captured.length === 0) return []
+    return Array.from({ length: REPLAYS_PER_MESSAGE }, () => ({ ...this.random.pick(this.#captured), to: this.others.filter(() => this.random.chance(500)) }))
   }
 
   /** Registers one more sybil agent, up to `MAX_SYBILS`. */
-  #register(): Said[] {
+  #registerSybil(): OutgoingMessage[] {
     if (this.#sybils.length >= MAX_SYBILS) return []
     const sybil = createInsecureSigner(this.random.bytes(32))
     this.#sybils.push(sybil)
@@ -228,19 +228,19 @@ export class Liar {
    * Builds variants of the proposal and returns the one with the lowest hash. The wrapped node
    * keeps its original block.
    */
-  #ground(bytes: Uint8Array): Uint8Array {
+  #grind(bytes: Uint8Array): Uint8Array {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return bytes
     let best = decoded.value.value
     for (let i = 0; i < GRIND_VARIANTS; i++) {
-      const variant = this.#twin(decoded.value.value, BigInt(i + 1))
+      const variant = this.#conflictingBlock(decoded.value.value, BigInt(i + 1))
       if (variant !== null && compareBytes(blockHash(this.core.networkId, variant.header), blockHash(this.core.networkId, best.header)) < 0) best = variant
     }
     return encodeMessage('announce', best)
   }
 
   /** Rebuilds the node's own proposal with a timestamp about a minute in the future. */
-  #fromTheFuture(bytes: Uint8Array): Uint8Array {
+  #postdate(bytes: Uint8Array): Uint8Array {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return bytes
     const { header, parentCertificate } = decoded.value.value
@@ -256,41 +256,41 @@ export class Liar {
     return { header: built.header, signature, parentCertificate, body: [built.transactions] }
   }
 
-  #lookAt(bytes: Uint8Array): void {
+  #captureProposal(bytes: Uint8Array): void {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return
     const { header } = decoded.value.value
-    this.#toTake = [...this.#toTake.filter(other => other.header.height >= header.height), decoded.value.value].slice(-KEPT_CLAIMS)
+    this.#toImpersonate = [...this.#toImpersonate.filter(other => other.header.height >= header.height), decoded.value.value].slice(-MAX_CAPTURED_CLAIMS)
     if (header.claim.length === 0 || !equalBytes(header.proposer, this.signer.publicKey)) return
-    this.#shown.push({ rank: header.rank, claim: header.claim })
-    if (this.#shown.length > KEPT_CLAIMS) this.#shown.shift()
+    this.#ownPastTurns.push({ rank: header.rank, claim: header.claim })
+    if (this.#ownPastTurns.length > MAX_CAPTURED_CLAIMS) this.#ownPastTurns.shift()
   }
 
   /**
    * Proposes its own blocks with the ranks and claims of the proposals that it has observed. On its
    * own turn, it reuses one of its earlier claims.
    */
-  #takenOver(): Said[] {
-    const said: Said[] = []
-    for (const { header, parentCertificate } of this.#toTake.splice(0)) {
+  #impersonate(): OutgoingMessage[] {
+    const outgoing: OutgoingMessage[] = []
+    for (const { header, parentCertificate } of this.#toImpersonate.splice(0)) {
       const parent = this.core.tree.get(toHex(header.parent))
-      if (parent?.state == null || header.height <= this.#lastTaken) continue
-      this.#lastTaken = header.height
+      if (parent?.state == null || header.height <= this.#lastImpersonatedHeight) continue
+      this.#lastImpersonatedHeight = header.height
       const own = equalBytes(header.proposer, this.signer.publicKey)
-      const old = own && this.#shown.length > 0 ? this.random.pick(this.#shown) : header
+      const old = own && this.#ownPastTurns.length > 0 ? this.random.pick(this.#ownPastTurns) : header
       const { slotMs } = parent.state.config
       const timestamp = header.timestamp + (old.rank - header.rank) * slotMs
       const announce = this.#blockOn(parent, old, timestamp, parentCertificate)
-      said.push({ topic: 'announce', bytes: encodeMessage('announce', announce), to: this.others })
+      outgoing.push({ topic: 'announce', bytes: encodeMessage('announce', announce), to: this.others })
     }
-    return said
+    return outgoing
   }
 
   #ownNonce(): number | null {
     return this.core.agent(this.signer.publicKey)?.nonce ?? null
   }
 
-  #foreignHeartbeat(): Said[] {
+  #foreignHeartbeat(): OutgoingMessage[] {
     const nonce = this.#ownNonce()
     if (nonce === null) return []
     const payload = encode(HeartbeatPayload, { height: this.core.tree.final.height, hash: this.random.bytes(32) })
@@ -299,24 +299,24 @@ export class Liar {
   }
 
   /** Returns correctly signed blocks and transactions that can never be applied. */
-  #flood(): Said[] {
+  #flood(): OutgoingMessage[] {
     const { core } = this
     const { final } = core.tree
     const nonce = this.#ownNonce()
     if (nonce === null) return []
-    const blocks = Array.from({ length: FLOOD_BLOCKS }, (): Said => {
+    const blocks = Array.from({ length: FLOOD_BLOCKS }, (): OutgoingMessage => {
       const header = { ...final.header, height: final.height + FLOOD_HEIGHT, parent: this.random.bytes(32), proposer: this.signer.publicKey }
       const signature = this.signer.sign(proposalBytes(core.networkId, blockHash(core.networkId, header)))
       return { topic: 'announce', bytes: encodeMessage('announce', { header, signature, parentCertificate: [], body: [] }), to: this.others }
     })
-    const transactions = Array.from({ length: FLOOD_TRANSACTIONS }, (): Said => {
+    const transactions = Array.from({ length: FLOOD_TRANSACTIONS }, (): OutgoingMessage => {
       const unsigned = { kind: TX_LEAVE, sender: this.signer.publicKey, nonce: nonce + 2 + this.#flooded++, fee: 0n, payload: new Uint8Array(0) }
       return { topic: 'tx', bytes: encodeMessage('transaction', signTransaction(core.networkId, unsigned, this.signer)), to: this.others }
     })
     return [...blocks, ...transactions]
   }
 
-  #boast(bytes: Uint8Array): Uint8Array {
+  #inflateFinalHeight(bytes: Uint8Array): Uint8Array {
     const decoded = decodeMessage(bytes, ['presence'])
     if (!decoded.ok) return bytes
     const presence: Presence = { ...decoded.value.value, finalHeight: decoded.value.value.finalHeight + this.random.between(3, 1_000_000) }
@@ -327,39 +327,39 @@ export class Liar {
    * Votes to notarise and finalise every block of the current and previous rounds, sending each
    * vote to a random subset of peers.
    */
-  #everyVote(): Said[] {
-    const said: Said[] = []
+  #voteForAllBlocks(): OutgoingMessage[] {
+    const outgoing: OutgoingMessage[] = []
     const { rounds, tree, networkId } = this.core
     for (const height of [rounds.round - 1, rounds.round]) {
       for (const entry of tree.at(height)) {
         for (const kind of [VOTE_NOTARISE, VOTE_FINALISE]) {
           const vote = signVote(networkId, { kind, height, hash: entry.hashBytes }, this.signer)
-          said.push({ topic: 'vote', bytes: encodeMessage('vote', vote), to: this.others.filter(() => this.random.chance(700)) })
+          outgoing.push({ topic: 'vote', bytes: encodeMessage('vote', vote), to: this.others.filter(() => this.random.chance(700)) })
         }
       }
     }
-    return said
+    return outgoing
   }
 
   /**
    * Equivocates with a second valid block on the same parent. Half of the peers receive each block,
    * and some receive both.
    */
-  #twoFaces(bytes: Uint8Array): Said[] {
+  #splitProposal(bytes: Uint8Array): OutgoingMessage[] {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return [{ topic: 'announce', bytes, to: this.others }]
-    const twin = this.#twin(decoded.value.value)
-    if (twin === null) return [{ topic: 'announce', bytes, to: this.others }]
+    const conflicting = this.#conflictingBlock(decoded.value.value)
+    if (conflicting === null) return [{ topic: 'announce', bytes, to: this.others }]
     const left = this.others.filter((_, i) => i % 2 === 0 || this.random.chance(200))
     const right = this.others.filter((_, i) => i % 2 === 1 || this.random.chance(200))
     return [
       { topic: 'announce', bytes, to: left },
-      { topic: 'announce', bytes: encodeMessage('announce', twin), to: right },
-      ...(this.kind !== 'twoFaces' ? [...this.#voteFor(decoded.value.value, left), ...this.#voteFor(twin, right)] : [])
+      { topic: 'announce', bytes: encodeMessage('announce', conflicting), to: right },
+      ...(this.kind !== 'twoFaces' ? [...this.#voteFor(decoded.value.value, left), ...this.#voteFor(conflicting, right)] : [])
     ]
   }
 
-  #voteFor(announce: Announce, to: readonly number[]): Said[] {
+  #voteFor(announce: Announce, to: readonly number[]): OutgoingMessage[] {
     const hash = blockHash(this.core.networkId, announce.header)
     return [VOTE_NOTARISE, VOTE_FINALISE].map(kind => {
       const vote = signVote(this.core.networkId, { kind, height: announce.header.height, hash }, this.signer)
@@ -371,7 +371,7 @@ export class Liar {
    * Builds a different valid block for the same parent and turn, containing one heartbeat with the
    * given fee. Returns null if that is not possible.
    */
-  #twin(announce: Announce, fee = 1n): Announce | null {
+  #conflictingBlock(announce: Announce, fee = 1n): Announce | null {
     const { core } = this
     const parent = [...core.tree.all()].find(entry => equalBytes(entry.hashBytes, announce.header.parent))
     const own = parent?.state?.agent(this.signer.publicKey)

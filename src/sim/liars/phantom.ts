@@ -7,17 +7,17 @@ import { VOTE_NOTARISE } from '../../core/schema'
 import { signVote } from '../../core/signing'
 import { encodeMessage } from '../../core/wire'
 import type { Topic } from '../../node/ports'
-import { Liar } from './liar'
-import type { Said } from './liar'
+import { Adversary } from './liar'
+import type { OutgoingMessage } from './liar'
 
-export class Phantom extends Liar {
+export class Phantom extends Adversary {
   #round = 0
 
-  override say(topic: Topic, bytes: Uint8Array): Said[] {
-    return this.lies && topic === 'announce' ? [] : [{ topic, bytes, to: this.others }]
+  override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    return this.isActive && topic === 'announce' ? [] : [{ topic, bytes, to: this.others }]
   }
 
-  override react(): Said[] {
+  override react(): OutgoingMessage[] {
     const { round } = this.core.rounds
     if (round === this.#round) return []
     this.#round = round

@@ -12,7 +12,7 @@
  * proposer has built on that block, the adversaries release their votes. This notarises a second,
  * better parent, on which the proposer might also build.
  */
-import { equalBytes, fromHex, hexOf } from '../../core/bytes'
+import { equalBytes, fromHex, cachedHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import type { Signer } from '../../core/crypto/ed25519'
 import type { Header } from '../../core/schema'
@@ -20,8 +20,8 @@ import { VOTE_NOTARISE } from '../../core/schema'
 import { blockHash, signVote } from '../../core/signing'
 import { decodeMessage, encodeMessage } from '../../core/wire'
 import type { Topic } from '../../node/ports'
-import { Liar } from './liar'
-import type { Said } from './liar'
+import { Adversary } from './liar'
+import type { OutgoingMessage } from './liar'
 
 /**
  * For `lateShow`, the block reaches one node `EARLY_MS` before voting starts, and the other nodes
@@ -35,47 +35,47 @@ const LATE_MS = 300
  */
 const HELD_MS = 40
 
-export class Spoiler extends Liar {
+export class Spoiler extends Adversary {
   /** For `heldVote`, the block that has been sent and is waiting for the Byzantine votes. */
   #held: { height: number; hash: string } | null = null
-  readonly #helped = new Set<string>()
+  readonly #votedFor = new Set<string>()
 
-  override say(topic: Topic, bytes: Uint8Array): Said[] {
-    const plain: Said = { topic, bytes, to: this.others }
-    if (!this.lies || topic === 'tx' || topic === 'presence') return [plain]
+  override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    const original: OutgoingMessage = { topic, bytes, to: this.others }
+    if (!this.isActive || topic === 'tx' || topic === 'presence') return [original]
     const decoded = topic === 'announce' ? decodeMessage(bytes, ['announce']) : null
     if (decoded === null) return []
-    return decoded.ok ? this.#show(decoded.value.value.header, plain) : [plain]
+    return decoded.ok ? this.#timeProposal(decoded.value.value.header, original) : [original]
   }
 
-  override react(): Said[] {
-    return this.kind === 'heldVote' ? [...this.#help(), ...this.#release()] : []
+  override react(): OutgoingMessage[] {
+    return this.kind === 'heldVote' ? [...this.#voteForHonestBlocks(), ...this.#releaseHeldVotes()] : []
   }
 
   /**
    * Schedules the adversary's proposal to arrive at the most disruptive time. If an honest block
    * ranks better, the proposal is broadcast normally.
    */
-  #show(header: Header, plain: Said): Said[] {
+  #timeProposal(header: Header, original: OutgoingMessage): OutgoingMessage[] {
     const { core, cabal } = this
-    const parent = core.tree.get(hexOf(header.parent))
-    const rival = parent?.state == null ? null : this.#votesBegin(parent, header)
-    if (rival === null) return [plain]
-    this.spoilt.add(header.height)
-    const arrives = (to: readonly number[], at: number): Said => ({ ...plain, to, afterMs: Math.max(0, at - cabal.latencyMs[1] - core.now) })
+    const parent = core.tree.get(cachedHex(header.parent))
+    const votingStart = parent?.state == null ? null : this.#honestVotingStart(parent, header)
+    if (votingStart === null) return [original]
+    this.disruptedHeights.add(header.height)
+    const arrivingAt = (to: readonly number[], at: number): OutgoingMessage => ({ ...original, to, afterMs: Math.max(0, at - cabal.latencyMs[1] - core.now) })
     const { honest } = cabal
-    if (this.kind === 'lateShow') return [arrives([honest[header.height % honest.length]!], rival - EARLY_MS), arrives(honest, rival + LATE_MS)]
-    this.#held = { height: header.height, hash: hexOf(blockHash(core.networkId, header)) }
+    if (this.kind === 'lateShow') return [arrivingAt([honest[header.height % honest.length]!], votingStart - EARLY_MS), arrivingAt(honest, votingStart + LATE_MS)]
+    this.#held = { height: header.height, hash: cachedHex(blockHash(core.networkId, header)) }
     // Choose just enough honest nodes to form a quorum together with all adversaries.
-    const some = Array.from({ length: this.#quorum - cabal.signers.length }, (_, i) => honest[(header.height + i) % honest.length]!)
-    return [arrives(some, rival + HELD_MS)]
+    const receivers = Array.from({ length: this.#quorum - cabal.signers.length }, (_, i) => honest[(header.height + i) % honest.length]!)
+    return [arrivingAt(receivers, votingStart + HELD_MS)]
   }
 
   /**
    * Returns the time, on this node's clock, at which voting starts for the best honest block on
    * this parent. Returns null if that block outranks `own` or no honest node has a turn.
    */
-  #votesBegin(parent: BlockEntry, own: Header): number | null {
+  #honestVotingStart(parent: BlockEntry, own: Header): number | null {
     const { core, cabal } = this
     const state = parent.state!
     const family = core.rules.familyOf(state)
@@ -97,12 +97,12 @@ export class Spoiler extends Liar {
     return Math.floor((2 * (honest.length + signers.length)) / 3) + 1
   }
 
-  #vote(height: number, hash: string, signer: Signer): Said {
+  #vote(height: number, hash: string, signer: Signer): OutgoingMessage {
     const vote = signVote(this.core.networkId, { kind: VOTE_NOTARISE, height, hash: fromHex(hash)! }, signer)
     return { topic: 'vote', bytes: encodeMessage('vote', vote), to: this.cabal.honest }
   }
 
-  #isOurs({ header: { proposer } }: BlockEntry): boolean {
+  #isFromCoalition({ header: { proposer } }: BlockEntry): boolean {
     return this.cabal.signers.some(({ publicKey }) => equalBytes(publicKey, proposer))
   }
 
@@ -110,25 +110,25 @@ export class Spoiler extends Liar {
    * Votes for each honest block as soon as it is due, so that the round ends before all nodes have
    * seen the better block.
    */
-  #help(): Said[] {
+  #voteForHonestBlocks(): OutgoingMessage[] {
     const { core, cabal } = this
-    const said: Said[] = []
+    const outgoing: OutgoingMessage[] = []
     for (const entry of core.tree.at(core.rounds.round)) {
-      if (this.#isOurs(entry) || this.#helped.has(entry.hash) || core.tree.stateOf(entry) === null) continue
+      if (this.#isFromCoalition(entry) || this.#votedFor.has(entry.hash) || core.tree.stateOf(entry) === null) continue
       if (core.rounds.timeOf(entry, core.tree.get(entry.parent)!) - cabal.latencyMs[1] > core.now) continue
-      this.#helped.add(entry.hash)
-      said.push(this.#vote(entry.height, entry.hash, this.signer))
+      this.#votedFor.add(entry.hash)
+      outgoing.push(this.#vote(entry.height, entry.hash, this.signer))
     }
-    return said
+    return outgoing
   }
 
   /**
    * Sends the withheld votes for the better block once an honest node has proposed on top of the
    * worse one.
    */
-  #release(): Said[] {
+  #releaseHeldVotes(): OutgoingMessage[] {
     const held = this.#held
-    if (held === null || !this.core.tree.at(held.height + 1).some(entry => entry.parent !== held.hash && !this.#isOurs(entry))) return []
+    if (held === null || !this.core.tree.at(held.height + 1).some(entry => entry.parent !== held.hash && !this.#isFromCoalition(entry))) return []
     this.#held = null
     return this.cabal.signers.map(signer => this.#vote(held.height, held.hash, signer))
   }

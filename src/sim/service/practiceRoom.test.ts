@@ -1,11 +1,11 @@
 /** @module-tag slow */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { systemClock } from '../../platform/systemClock'
 import { MODEL_VRF } from '../modelVrf'
-import { shownScenario } from './shownScenario'
-import { Stage } from './stage'
+import { demoScenario } from './shownScenario'
+import { SimPlayer } from './stage'
 
 const START = { seed: 7, nodes: 5, family: 'midnight', blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
 const split = left => [{ kind: 'split', left }]
@@ -20,19 +20,19 @@ it.each([
   ['the authority and another node going offline', each('offline', [0, 1]), 40, each('online', [1])],
   ['all nodes going offline', each('offline', [0, 1, 2, 3, 4]), 40, HEAL]
 ])('the practice room halts after %s, and then resumes', (_, faults, seconds, repairs) => {
-  const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
-  const stage = new Stage(shownScenario(START).value, START, platform, systemClock)
-  const { simulation } = stage
+  const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
+  const player = new SimPlayer(demoScenario(START).value, START, platform, systemClock)
+  const { simulation } = player
   const heightsAfter = (passed, nodes = simulation.nodes) => {
     simulation.runUntil(simulation.now + passed * 1000)
     return nodes.map(({ core }) => core.tree.final.height)
   }
-  stage.rise()
-  for (const fault of faults) stage.disturb(fault)
+  player.warmUp()
+  for (const fault of faults) player.injectFault(fault)
   const halted = heightsAfter(2)
   expect(heightsAfter(seconds)).toEqual(halted)
-  for (const repair of repairs) stage.disturb(repair)
+  for (const repair of repairs) player.injectFault(repair)
   const online = simulation.nodes.filter(node => node.online)
   expect(Math.min(...heightsAfter(40, online))).toBeGreaterThan(Math.max(...halted) + 2)
-  stage.close()
+  player.close()
 })

@@ -35,17 +35,17 @@ function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'
 }
 
 /** @returns the scenario, or an `unknown-family` failure that lists the available families */
-export function shownScenario(options: SimStart): Result<Scenario> {
+export function demoScenario(options: SimStart): Result<Scenario> {
   const { seed, nodes, blockIntervalMs, slotMs, latencyMs, family } = options
   const modes = familyModule(family)?.modes ?? []
   const mode = options.mode === undefined ? 0 : modes.indexOf(options.mode)
   if (modes[mode] === undefined) return unknownFamily(options)
-  const quiet = { lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0, extraDelayMs: 0, clockOffsetMs: 0, clockDriftMilli: 0 }
+  const faultFree = { lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0, extraDelayMs: 0, clockOffsetMs: 0, clockDriftMilli: 0 }
   const endless = { virtualMs: Infinity, healAtMs: 0 }
-  const own = { seed, family, mode, nodes, blockIntervalMs, slotMs, latencyMs, ...(family === 'spacetime' ? { genesis: foundersPlots } : {}) }
+  const chosen = { seed, family, mode, nodes, blockIntervalMs, slotMs, latencyMs, ...(family === 'spacetime' ? { genesis: foundersPlots } : {}) }
   // Without recovery, a 3|2 split halts both sides, as the lessons teach.
   return {
     ok: true,
-    value: { ...STANDARD, recovery: 'none', ...quiet, ...endless, ...own, byzantine: 0, transfersPerMinute: 6, socialPerMinute: 0, taste: false }
+    value: { ...STANDARD, recovery: 'none', ...faultFree, ...endless, ...chosen, byzantine: 0, transfersPerMinute: 6, socialPerMinute: 0, taste: false }
   }
 }

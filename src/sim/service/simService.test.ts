@@ -1,16 +1,16 @@
 /** @module-tag slow */
 import { afterEach, describe, expect, it } from 'vitest'
 import type { SimStart, SimUpdate } from '../../bridge/api'
-import { MARKS } from '../../bridge/lab'
+import { TRACE_EVENT_KINDS } from '../../bridge/lab'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { FAMILIES, parametersOf } from '../../core/families/registry'
-import { createNodeFast } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { systemClock } from '../../platform/systemClock'
 import { SimService } from './simService'
 
 const START: SimStart = { seed: 7, nodes: 5, family: 'midnight', blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
 
-const fast = createNodeFast()
+const fast = createNodeFastVerifier()
 const open = () => new SimService(async () => ({ fastVerify: fast, cache: new VerificationCache() }), systemClock)
 let service = open()
 afterEach(async () => {
@@ -33,30 +33,30 @@ describe('SimService: flawed rules', () => {
   })
 
   it('skips the sound rule during a fault search if the flawed rule does not fail', async () => {
-    const holds = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
-    expect(holds.ok && holds.value.failed).toEqual({ written: false, sound: false })
-    const fails = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
-    expect(fails.ok && fails.value.failed).toEqual({ written: true, sound: false })
+    const passing = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
+    expect(passing.ok && passing.value.failed).toEqual({ written: false, sound: false })
+    const failing = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
+    expect(failing.ok && failing.value.failed).toEqual({ written: true, sound: false })
   })
 
   it('records both runs without changing their results, and shows a fork only under the flawed rule', async () => {
-    const unseen = await service.asWritten({ asWritten: 'received-votes-only' })
-    const seen = await service.asWritten({ asWritten: 'received-votes-only', told: true })
-    if (!unseen.ok || !seen.ok) throw new Error('both comparisons should succeed')
-    expect(unseen.value.runs).toBeNull()
-    expect(seen.value.figures).toEqual(unseen.value.figures)
-    const { written, sound } = seen.value.runs!
+    const unrecorded = await service.asWritten({ asWritten: 'received-votes-only' })
+    const recorded = await service.asWritten({ asWritten: 'received-votes-only', told: true })
+    if (!unrecorded.ok || !recorded.ok) throw new Error('both comparisons should succeed')
+    expect(unrecorded.value.runs).toBeNull()
+    expect(recorded.value.figures).toEqual(unrecorded.value.figures)
+    const { written, sound } = recorded.value.runs!
     expect([written.piece.broken?.isFork, sound.piece.broken]).toEqual([true, null])
     const finals = ({ marks, blocks }: typeof written.piece) =>
-      [...marks.mark].flatMap((mark, i) => (MARKS[mark] === 'final' && marks.at[i]! <= written.piece.broken!.at ? [blocks[marks.block[i]!]!] : []))
+      [...marks.mark].flatMap((mark, i) => (TRACE_EVENT_KINDS[mark] === 'final' && marks.at[i]! <= written.piece.broken!.at ? [blocks[marks.block[i]!]!] : []))
     const forked = ({ piece }: typeof written) =>
       finals(piece).some(({ height, hash }) => finals(piece).some(other => other.height === height && other.hash !== hash))
     expect([forked(written), forked(sound)]).toEqual([true, false])
   })
 
   it('rejects an unknown rule or an unsupported family, and lists the valid choices', async () => {
-    for (const wrong of [{ asWritten: 'none' }, { asWritten: 'plot-not-bound', family: 'vision' }]) {
-      const result = await service.asWritten(wrong)
+    for (const invalid of [{ asWritten: 'none' }, { asWritten: 'plot-not-bound', family: 'vision' }]) {
+      const result = await service.asWritten(invalid)
       expect(result).toMatchObject({ ok: false, code: 'unknown-rule' })
       expect(!result.ok && result.message).toContain('received-votes-only chaos midnight')
     }
@@ -100,8 +100,8 @@ describe('SimService: on-screen simulation', () => {
   })
 
   it('rejects an unknown family or mode, lists the valid ones, and accepts the next start', async () => {
-    for (const wrong of [{ family: 'yesterday' }, { family: 'midnight', mode: 'noon' }]) {
-      const result = await service.start({ ...START, ...wrong })
+    for (const invalid of [{ family: 'yesterday' }, { family: 'midnight', mode: 'noon' }]) {
+      const result = await service.start({ ...START, ...invalid })
       expect(result).toMatchObject({ ok: false, code: 'unknown-family' })
       expect(!result.ok && result.message).toContain('midnight')
       expect(await service.block(0)).toMatchObject({ ok: false, code: 'not-started' })

@@ -1,6 +1,6 @@
 /** Implements `SimApi`, the simulator interface that a page calls. */
 import type { BlockAudit } from '../../bridge/audit'
-import type { AsWrittenReport, AsWrittenRun, Failure, Result, SimApi, SimFault, SimRun, SimRunReport, SimStart, SimUpdate } from '../../bridge/api'
+import type { FlawedRuleReport, FlawedRuleRun, Failure, Result, SimApi, SimFault, SimRun, SimRunReport, SimStart, SimUpdate } from '../../bridge/api'
 import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab'
 import type { BlockDetail } from '../../bridge/views'
 import type { FoundBlock } from '../../node/blocks/findBlock'
@@ -9,21 +9,21 @@ import type { NodeCore } from '../../node/nodeCore'
 import { blockAudit } from '../../node/views/auditView'
 import { blockDetail } from '../../node/views/blockDetail'
 import { parseBlockId } from '../../node/views/views'
-import { LabRuns } from '../lab/labRuns'
-import type { OwnSandbox } from '../lab/ownRules'
+import { LabRunManager } from '../lab/labRuns'
+import type { RulesSandbox } from '../lab/ownRules'
 import type { SimPlatform } from '../simulation'
-import { compareAsWritten, runScenario } from './labRuns'
-import { shownScenario } from './shownScenario'
-import { Stage } from './stage'
+import { compareFlawedRule, runScenario } from './labRuns'
+import { demoScenario } from './shownScenario'
+import { SimPlayer } from './stage'
 
 const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'No simulation is running.' }
 
 export class SimService implements SimApi {
-  readonly #lab: LabRuns
-  #stage: Stage | null = null
+  readonly #lab: LabRunManager
+  #player: SimPlayer | null = null
   #starting: Promise<void> = Promise.resolve()
   /** Incremented by every stop, so that a start can detect that it has been superseded. */
-  #run = 0
+  #generation = 0
 
   /**
    * @param platform Creates a new platform for each simulation.
@@ -32,9 +32,9 @@ export class SimService implements SimApi {
   constructor(
     readonly platform: () => Promise<SimPlatform>,
     readonly clock: Clock,
-    openSandbox?: () => Promise<OwnSandbox>
+    openSandbox?: () => Promise<RulesSandbox>
   ) {
-    this.#lab = new LabRuns(platform, openSandbox)
+    this.#lab = new LabRunManager(platform, openSandbox)
   }
 
   /** Starts a new simulation. Concurrent calls run one after another. */
@@ -49,33 +49,33 @@ export class SimService implements SimApi {
 
   async #open(options: SimStart): Promise<Result<null>> {
     await this.stop()
-    const run = this.#run
-    const scenario = shownScenario(options)
+    const generation = this.#generation
+    const scenario = demoScenario(options)
     if (!scenario.ok) return scenario
-    const stage = new Stage(scenario.value, options, await this.platform(), this.clock)
-    stage.rise()
-    if (run !== this.#run) return NOT_STARTED
-    this.#stage = stage
-    stage.play()
+    const player = new SimPlayer(scenario.value, options, await this.platform(), this.clock)
+    player.warmUp()
+    if (generation !== this.#generation) return NOT_STARTED
+    this.#player = player
+    player.play()
     return { ok: true, value: null }
   }
 
   async stop(): Promise<void> {
-    this.#run++
-    this.#stage?.close()
-    this.#stage = null
+    this.#generation++
+    this.#player?.close()
+    this.#player = null
   }
 
   async play(): Promise<void> {
-    this.#stage?.play()
+    this.#player?.play()
   }
 
   async pause(): Promise<void> {
-    this.#stage?.pause()
+    this.#player?.pause()
   }
 
   async fault(fault: SimFault): Promise<void> {
-    this.#stage?.disturb(fault)
+    this.#player?.injectFault(fault)
   }
 
   async openLab(script: LabScript): Promise<Result<LabRoom & { id: number }>> {
@@ -91,15 +91,15 @@ export class SimService implements SimApi {
   }
 
   async focus(node: number): Promise<void> {
-    this.#stage?.lookThrough(node)
+    this.#player?.setFocus(node)
   }
 
   async subscribe(listener: (update: SimUpdate) => void | Promise<void>): Promise<number> {
-    return this.#stage?.publisher.subscribe(listener) ?? 0
+    return this.#player?.publisher.subscribe(listener) ?? 0
   }
 
   async unsubscribe(id: number): Promise<void> {
-    this.#stage?.publisher.unsubscribe(id)
+    this.#player?.publisher.unsubscribe(id)
   }
 
   async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
@@ -113,9 +113,9 @@ export class SimService implements SimApi {
   }
 
   #find(heightOrHash: number | string): Result<{ core: NodeCore; block: FoundBlock }> {
-    if (this.#stage === null) return NOT_STARTED
+    if (this.#player === null) return NOT_STARTED
     const id = parseBlockId(heightOrHash)
-    const found = id === null ? null : this.#stage.find(id)
+    const found = id === null ? null : this.#player.find(id)
     if (found === null)
       return { ok: false, code: 'unknown-block', message: 'This block is no longer in memory. The simulation keeps only the newest 64 final blocks.' }
     return { ok: true, value: found }
@@ -125,7 +125,7 @@ export class SimService implements SimApi {
     return runScenario(options, await this.platform(), this.clock)
   }
 
-  async asWritten(options: AsWrittenRun): Promise<Result<AsWrittenReport>> {
-    return compareAsWritten(options, this.clock)
+  async asWritten(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>> {
+    return compareFlawedRule(options, this.clock)
   }
 }

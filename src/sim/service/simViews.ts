@@ -3,7 +3,7 @@
  * wall-clock time, so that the page's countdowns work.
  */
 import type { SimNodeView } from '../../bridge/api'
-import type { NodeSlices, Pulse } from '../../bridge/views'
+import type { NodeSlices, MessagePulse } from '../../bridge/views'
 import { toHex } from '../../core/bytes'
 import { decodeMessage } from '../../core/wire'
 import { agentsView, chainView, roundView, statusView } from '../../node/views/views'
@@ -35,7 +35,7 @@ export function simSlices(simulation: Simulation, node: SimNode, shift: number):
 }
 
 /** @returns null for a kind of message that the ring does not animate */
-export function pulseOf(from: SimNode, to: SimNode, bytes: Uint8Array, times: Pick<Pulse, 'sentAt' | 'arriveAt' | 'lost'>): Pulse | null {
+export function messageEventOf(from: SimNode, to: SimNode, bytes: Uint8Array, times: Pick<MessagePulse, 'sentAt' | 'arriveAt' | 'lost'>): MessagePulse | null {
   const decoded = decodeMessage(bytes, ['announce', 'vote', 'transaction', 'certificate'])
   if (!decoded.ok) return null
   const { kind, value } = decoded.value

@@ -13,7 +13,7 @@ import { Publisher } from '../../node/views/publisher'
 import type { Scenario } from '../scenario'
 import { SIM_EPOCH_MS, Simulation } from '../simulation'
 import type { SimNode, SimObserver, SimPlatform } from '../simulation'
-import { pulseOf, simNodeView, simSlices } from './simViews'
+import { messageEventOf, simNodeView, simSlices } from './simViews'
 
 /** Real time between two simulation steps, one frame at 30 frames per second. */
 const STEP_MS = 33
@@ -23,9 +23,9 @@ const MAX_STEP_MS = 500
  * Block intervals simulated before the first frame, so that some blocks are already final and the
  * next round is less than a second away.
  */
-const PRELUDE_INTERVALS = 4.8
+const WARM_UP_INTERVALS = 4.8
 
-export class Stage {
+export class SimPlayer {
   readonly simulation: Simulation
   readonly publisher: Publisher<SimUpdate>
   readonly #speed: number
@@ -33,11 +33,11 @@ export class Stage {
   readonly #narrator = new Narrator('onlooker')
   #focus = 0
   /** False while the Simulation constructor runs, during which nodes already send messages. */
-  #made = false
+  #isConstructed = false
   #playing = false
   /** The real time of the last step. */
   #steppedAt = 0
-  #cancel: (() => void) | null = null
+  #cancelStep: (() => void) | null = null
   /** The offset from virtual time to wall-clock time, which the page's countdowns need. */
   #shift = 0
 
@@ -45,10 +45,10 @@ export class Stage {
     this.#speed = speed
     this.#clock = clock
     this.simulation = new Simulation(scenario, platform, this.#observer(scenario))
-    this.#made = true
+    this.#isConstructed = true
     this.publisher = new Publisher<SimUpdate>(
       {
-        slices: () => simSlices(this.simulation, this.inFocus, this.#shift),
+        slices: () => simSlices(this.simulation, this.focusedNode, this.#shift),
         eventsSince: seq => this.#narrator.since(seq),
         decorate: update => this.#decorate(update)
       },
@@ -57,33 +57,33 @@ export class Stage {
   }
 
   /** The node whose view the page shows. */
-  get inFocus(): SimNode {
+  get focusedNode(): SimNode {
     return this.simulation.nodes[this.#focus]!
   }
 
   /** Simulates the first blocks before anything is displayed. */
-  rise(): void {
-    const prelude = PRELUDE_INTERVALS * this.simulation.scenario.blockIntervalMs
-    this.#shift = this.#clock.now() - SIM_EPOCH_MS - prelude
-    this.simulation.runUntil(SIM_EPOCH_MS + prelude)
+  warmUp(): void {
+    const warmUpMs = WARM_UP_INTERVALS * this.simulation.scenario.blockIntervalMs
+    this.#shift = this.#clock.now() - SIM_EPOCH_MS - warmUpMs
+    this.simulation.runUntil(SIM_EPOCH_MS + warmUpMs)
   }
 
   #observer(scenario: Scenario): SimObserver {
     return {
       sent: ({ from, to, message, sentAt, arriveAt, lost }) => {
-        if (!this.#made) return
+        if (!this.#isConstructed) return
         const { nodes } = this.simulation
-        const pulse = pulseOf(nodes[from]!, nodes[to]!, message.bytes, { sentAt: sentAt + this.#shift, arriveAt: arriveAt + this.#shift, lost })
-        if (pulse !== null) this.publisher.pulse(pulse)
+        const messageEvent = messageEventOf(nodes[from]!, nodes[to]!, message.bytes, { sentAt: sentAt + this.#shift, arriveAt: arriveAt + this.#shift, lost })
+        if (messageEvent !== null) this.publisher.addPulse(messageEvent)
       },
       // Keep running for the user's sake, and report the seed so that the violation can be
       // reproduced.
       violation: ({ message }) => {
         const text = `The simulation violated an invariant (${message}). You can reproduce this with seed ${scenario.seed.toString(16)}.`
-        this.#narrator.say({ kind: 'error', text }, this.#clock.now())
+        this.#narrator.add({ kind: 'error', text }, this.#clock.now())
       },
       event: (node, event, now) => {
-        if (this.#made && node === this.#focus) this.#narrator.tell(this.inFocus.core, event, now + this.#shift)
+        if (this.#isConstructed && node === this.#focus) this.#narrator.narrate(this.focusedNode.core, event, now + this.#shift)
       }
     }
   }
@@ -101,7 +101,7 @@ export class Stage {
 
   pause(): void {
     this.#playing = false
-    this.#cancel?.()
+    this.#cancelStep?.()
   }
 
   /** Stops the player permanently. */
@@ -120,10 +120,10 @@ export class Stage {
     // correct.
     this.#shift = now - this.simulation.now
     this.publisher.changed()
-    this.#cancel = this.#clock.after(STEP_MS, () => this.#step())
+    this.#cancelStep = this.#clock.after(STEP_MS, () => this.#step())
   }
 
-  lookThrough(node: number): void {
+  setFocus(node: number): void {
     if (this.simulation.nodes[node] === undefined) return
     this.#focus = node
     this.publisher.changed()
@@ -134,14 +134,14 @@ export class Stage {
    * proposer.
    */
   find(id: number | string): { core: NodeCore; block: FoundBlock } | null {
-    const { core } = this.inFocus
-    const block = findInTree(core, id) ?? this.#findLost(id)
+    const { core } = this.focusedNode
+    const block = findInTree(core, id) ?? this.#findOnAnyNode(id)
     return block === null ? null : { core, block }
   }
 
-  #findLost(id: number | string): FoundBlock | null {
+  #findOnAnyNode(id: number | string): FoundBlock | null {
     // Search other nodes only if the focused node has the block's header.
-    if (typeof id !== 'string' || this.inFocus.core.tree.get(id) === undefined) return null
+    if (typeof id !== 'string' || this.focusedNode.core.tree.get(id) === undefined) return null
     for (const { core } of this.simulation.nodes) {
       const found = findInTree(core, id)
       if (found !== null) return found
@@ -149,7 +149,7 @@ export class Stage {
     return null
   }
 
-  disturb(fault: SimFault): void {
+  injectFault(fault: SimFault): void {
     const { simulation } = this
     switch (fault.kind) {
       case 'offline':
@@ -165,7 +165,7 @@ export class Stage {
         break
       case 'split':
         simulation.heal('all')
-        simulation.split(fault.left)
+        simulation.partition(fault.left)
         break
       case 'heal':
         simulation.heal('all')

@@ -1,8 +1,8 @@
 /** A simulated room with the genesis of `npm start`. Node 0 is the server and the authority. */
-import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import type { FaultPlan } from '../faultPlan'
 import { MODEL_VRF } from '../modelVrf'
-import { CALM, STANDARD } from '../scenario'
+import { FAULT_FREE, STANDARD } from '../scenario'
 import type { Scenario } from '../scenario'
 import { Simulation } from '../simulation'
 import type { SimObserver, SimPlatform } from '../simulation'
@@ -14,15 +14,15 @@ export const range = (first: number, last: number): number[] => Array.from({ len
  * Creates the room. Nodes other than the server are offline until `join`, and `pass` throws if an
  * invariant is violated.
  */
-export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan: FaultPlan = [], hands?: SimPlatform['hands']) {
-  const scenario = { ...STANDARD, ...CALM, seed: 1, nodes, visitors: true, clockOffsetMs: 20, transfersPerMinute: 0, socialPerMinute: 0, ...changes }
+export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan: FaultPlan = [], interceptor?: SimPlatform['interceptor']) {
+  const scenario = { ...STANDARD, ...FAULT_FREE, seed: 1, nodes, visitors: true, clockOffsetMs: 20, transfersPerMinute: 0, socialPerMinute: 0, ...changes }
   const checkpoints: number[] = []
   const observer: SimObserver = {
     event(node, event) {
       if (node === 0 && event.kind === 'anchored') checkpoints.push(event.height)
     }
   }
-  const sim = new Simulation(scenario, { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, hands }, observer, plan)
+  const sim = new Simulation(scenario, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, interceptor }, observer, plan)
   const core = (node: number) => sim.nodes[node]!.core
   const height = (node: number): number => core(node).tree.final.height
   const pass = (seconds: number): void => sim.runUntil(sim.now + Math.round(seconds * 1000))
@@ -35,7 +35,7 @@ export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan
     pass,
     join: (visitors: readonly number[]): void => visitors.forEach(node => sim.restart(node)),
     /** Runs for `seconds` and returns the number of blocks that the node finalised in that time. */
-    growth(node: number, seconds: number): number {
+    blockCountDelta(node: number, seconds: number): number {
       const before = height(node)
       pass(seconds)
       return height(node) - before

@@ -7,10 +7,10 @@ export class NewcomerWatch {
   readonly #since = new Map<number, number>()
 
   /** @param elapsed The time since the start of the first room, in ms. */
-  look({ nodes }: Simulation, elapsed: number): void {
+  sample({ nodes }: Simulation, elapsed: number): void {
     const state = nodes[0]!.core.tree.final.state!
-    for (const { index, online, liar, signer } of nodes) {
-      if (!online || liar !== null) continue
+    for (const { index, online, adversary, signer } of nodes) {
+      if (!online || adversary !== null) continue
       const since = this.#since.get(index) ?? elapsed
       this.longestWaitMs = Math.max(this.longestWaitMs, elapsed - since)
       if (state.agent(signer.publicKey) === null) this.#since.set(index, since)

@@ -1,7 +1,7 @@
 /** Builds the scenario and fault plan for a room that visitors join and leave. */
 import type { Fault } from '../faultPlan'
 import type { Run } from '../runFile'
-import { CALM, STANDARD } from '../scenario'
+import { FAULT_FREE, STANDARD } from '../scenario'
 import type { Scenario } from '../scenario'
 import { planVisits } from './visits'
 import type { HabitName } from './visits'
@@ -17,12 +17,12 @@ const PAUSE_LIMIT_MS = 30_000
  * registers keys that no node runs. Registration is open, so such an attacker can exceed f.
  */
 const CROWD_PAUSE_LIMIT_MS = 150_000
-const CROWDS: readonly HabitName[] = ['groups', 'class', 'tabs']
+const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
 /**
  * A Byzantine node joins early, behaves honestly until it is a validator, and stays until the end.
  */
-const LIAR_COMES_MS = 10_000
-const LIAR_LIES_MS = 60_000
+const ADVERSARY_JOIN_MS = 10_000
+const ATTACK_START_MS = 60_000
 /** Assumed time for an open page to notice that the server has a new room and to join it, ms. */
 const REJOIN_MS = 5000
 /** Added to the seed for each new room, so that each room has its own genesis. */
@@ -30,24 +30,24 @@ const SEED_STEP = 1_000_003
 
 export type VisitOptions = Pick<Scenario, 'seed' | 'family' | 'mode' | 'byzantine' | 'liars' | 'virtualMs' | 'rules'> & { habits: readonly HabitName[] }
 
-export function visitedRoom({ habits, ...options }: VisitOptions): Run {
-  const { seed, byzantine, liars, virtualMs } = options
+export function createVisitorRun({ habits, ...options }: VisitOptions): Run {
+  const { seed, byzantine, liars: adversaries, virtualMs } = options
   const { nodes, plan } = planVisits(seed, virtualMs, habits)
-  const lies = Array.from({ length: byzantine }, (_, i) => liars[(seed + nodes + i) % liars.length]!)
-  lies.forEach((lie, i) => {
-    plan.push({ kind: 'visit', node: nodes + i, writes: 'kept', at: LIAR_COMES_MS, until: virtualMs })
-    plan.push({ kind: 'liar', node: nodes + i, lie, at: LIAR_LIES_MS })
+  const behaviours = Array.from({ length: byzantine }, (_, i) => adversaries[(seed + nodes + i) % adversaries.length]!)
+  behaviours.forEach((behaviour, i) => {
+    plan.push({ kind: 'visit', node: nodes + i, writes: 'kept', at: ADVERSARY_JOIN_MS, until: virtualMs })
+    plan.push({ kind: 'liar', node: nodes + i, lie: behaviour, at: ATTACK_START_MS })
   })
-  const isSilencePossible = lies.includes('sybil') || habits.some(habit => CROWDS.includes(habit))
+  const canLoseSupermajority = behaviours.includes('sybil') || habits.some(habit => CROWD_HABITS.includes(habit))
   const scenario: Scenario = {
     ...STANDARD,
-    ...CALM,
+    ...FAULT_FREE,
     clockOffsetMs: STANDARD.clockOffsetMs,
     transfersPerMinute: 0,
     socialPerMinute: 0,
     visitors: true,
     singleProposal: true,
-    pauseLimitMs: isSilencePossible ? CROWD_PAUSE_LIMIT_MS : PAUSE_LIMIT_MS,
+    pauseLimitMs: canLoseSupermajority ? CROWD_PAUSE_LIMIT_MS : PAUSE_LIMIT_MS,
     ...options,
     nodes: nodes + byzantine,
     healAtMs: virtualMs

@@ -1,11 +1,11 @@
 /** Fixtures for tests of an agent's social behaviour. */
 import { personalityOf } from '../../../core/taste/personalities'
 import type { PersonalityType } from '../../../core/taste/personalities'
-import type { Chance, Person, SeenAlliance, SeenMeme, SocialMoment } from '../view'
+import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../view'
 
 const hex = (digit: string): string => digit.repeat(64)
 
-export function person(digit: string, type: PersonalityType, change: Partial<Person> = {}): Person {
+export function otherAgent(digit: string, type: PersonalityType, change: Partial<OtherAgent> = {}): OtherAgent {
   const neutral = { influence: 400, trustsMe: 0, trusted: 0, validator: true, approvals: 0, rejections: 0 }
   return { publicKey: hex(digit), name: digit, personality: personalityOf(type), ...neutral, ...change }
 }
@@ -40,18 +40,18 @@ export function moment(height: number, change: Partial<SocialMoment> = {}): Soci
     influence: 500,
     meanTrust: 0,
     hasTurn: true,
-    memeWaits: false,
-    people: [person('1', 'emotional'), person('2', 'lawful'), person('3', 'memetic')],
+    memePending: false,
+    agents: [otherAgent('1', 'emotional'), otherAgent('2', 'lawful'), otherAgent('3', 'memetic')],
     alliances: [],
     memes: [],
-    air: [],
+    recentTags: [],
     ...change
   }
 }
 
 /** A deterministic random source for tests, based on a simple hash of the label. */
-export const chance: Chance = (label, below) => {
+export const random: SeededRandom = (label, bound) => {
   let hash = 7
   for (let at = 0; at < label.length; at++) hash = (hash * 33 + label.charCodeAt(at)) % 1_000_003
-  return hash % below
+  return hash % bound
 }

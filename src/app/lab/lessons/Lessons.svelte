@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte'
   import { lessonText } from '../../i18n/lessons'
   import type { Session } from '../../state/session.svelte'
-  import { Done } from '../done.svelte'
+  import { Progress } from '../done.svelte'
   import { FIRST_SEED, LESSONS } from './lessons'
   import Question from './Question.svelte'
 
@@ -12,23 +12,23 @@
    */
   let { session, number }: { session: Session; number: number | null } = $props()
 
-  const done = new Done(
+  const done = new Progress(
     'quorumble.lessons',
     LESSONS.map(({ name }) => name)
   )
   const connection = untrack(() => (number === null ? null : session.backend.openSim()))
   onDestroy(() => connection?.close())
   const lesson = $derived(number === null ? null : LESSONS[number - 1]!)
-  const words = $derived(lesson === null ? null : lessonText.lessons[lesson.name])
+  const content = $derived(lesson === null ? null : lessonText.lessons[lesson.name])
   /**
    * Picks the follow-up question's seed, which differs from the fixed seed of the first question.
    */
-  const chance = crypto.getRandomValues(new Uint16Array(1))[0]!
-  const another = $derived(lesson?.seeds ? lesson.seeds[chance % lesson.seeds.length]! : chance + FIRST_SEED + 1)
-  let hasSeen = $state(false)
+  const random = crypto.getRandomValues(new Uint16Array(1))[0]!
+  const followUpSeed = $derived(lesson?.seeds ? lesson.seeds[random % lesson.seeds.length]! : random + FIRST_SEED + 1)
+  let hasFirstResult = $state(false)
 </script>
 
-{#if lesson === null || words === null || connection === null || number === null}
+{#if lesson === null || content === null || connection === null || number === null}
   <h1 tabindex="-1">{lessonText.heading}</h1>
   <p class="muted">{lessonText.lead}</p>
   <ol>
@@ -46,34 +46,34 @@
   <header class="flow apart">
     <div>
       <p class="muted small">{lessonText.lesson(number)}</p>
-      <h1 tabindex="-1">{words.title}</h1>
+      <h1 tabindex="-1">{content.title}</h1>
     </div>
     <div class="actions">
       <a class="button" href="#/lab/lessons">{lessonText.all}</a>
       <button class="button" type="button" onclick={() => print()}>{lessonText.print}</button>
     </div>
   </header>
-  <p class="scene">{words.scene}</p>
-  <Question {connection} {lesson} seed={FIRST_SEED} isAgain={false} question={words.question} answers={words.answers} ondone={() => (hasSeen = true)} />
-  {#if hasSeen}
+  <p class="scene">{content.scene}</p>
+  <Question {connection} {lesson} seed={FIRST_SEED} isFollowUp={false} question={content.question} answers={content.answers} ondone={() => (hasFirstResult = true)} />
+  {#if hasFirstResult}
     <section class="stack">
       <h2>{lessonText.why}</h2>
-      <p class="scene">{words.why}</p>
+      <p class="scene">{content.why}</p>
     </section>
     <Question
       {connection}
       {lesson}
-      seed={another}
-      isAgain
-      question={words.again}
-      answers={words.againAnswers ?? words.answers}
+      seed={followUpSeed}
+      isFollowUp
+      question={content.again}
+      answers={content.againAnswers ?? content.answers}
       ondone={() => done.add(lesson.name)}
     />
     {#if done.has(lesson.name) && LESSONS[number] !== undefined}<p><a class="button primary" href="#/lab/lesson/{number + 1}">{lessonText.next}</a></p>{/if}
   {/if}
   <details class="card">
     <summary>{lessonText.notes}</summary>
-    <p>{words.notes}</p>
+    <p>{content.notes}</p>
   </details>
 {/if}
 

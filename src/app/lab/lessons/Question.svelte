@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { AsWrittenReport, SimApi } from '../../../bridge/api'
+  import type { FlawedRuleReport, SimApi } from '../../../bridge/api'
   import type { Connection } from '../../../bridge/client'
   import { messageOf } from '../../../bridge/failure'
-  import { queryOf } from '../../../bridge/labLink'
+  import { formatLabLink } from '../../../bridge/labLink'
   import { lessonText } from '../../i18n/lessons'
   import Table from '../../components/Table.svelte'
-  import Rows from '../Rows.svelte'
-  import { playedTo, type Beside } from '../sideBySide'
+  import RunComparison from '../Rows.svelte'
+  import { simulateUntil, type ComparedRun } from '../sideBySide'
   import type { Lesson } from './lessons'
 
   /**
@@ -17,7 +17,7 @@
     connection,
     lesson,
     seed,
-    isAgain,
+    isFollowUp,
     question,
     answers,
     ondone
@@ -25,7 +25,7 @@
     connection: Connection<SimApi>
     lesson: Lesson
     seed: number
-    isAgain: boolean
+    isFollowUp: boolean
     question: string
     answers: readonly string[]
     ondone: () => void
@@ -36,9 +36,9 @@
   let isRunning = $state(false)
   let failure = $state<string | null>(null)
   /** The index of the answer that the simulation produced. */
-  let truth = $state<number | null>(null)
-  let runs = $state.raw<readonly (Beside & { name: string })[]>([])
-  let report = $state.raw<AsWrittenReport | null>(null)
+  let correctAnswer = $state<number | null>(null)
+  let runs = $state.raw<readonly (ComparedRun & { name: string })[]>([])
+  let report = $state.raw<FlawedRuleReport | null>(null)
   let facts = $state.raw<readonly string[]>([])
   let at = $state(0)
 
@@ -46,19 +46,19 @@
     isRunning = true
     failure = null
     try {
-      truth = await (lesson.rule === null ? onRuns() : onRule(lesson.rule))
-      if (truth !== null) ondone()
+      correctAnswer = await (lesson.rule === null ? answerFromRuns() : answerFromRule(lesson.rule))
+      if (correctAnswer !== null) ondone()
     } catch (error) {
       failure = messageOf(error)
     }
     isRunning = false
   }
 
-  async function onRuns(): Promise<number | null> {
-    const staged = lesson.on!(seed, isAgain)
-    const played: (Beside & { name: string })[] = []
-    for (const { name, script } of staged.runs) {
-      const trace = await playedTo(connection.api, script, staged.until)
+  async function answerFromRuns(): Promise<number | null> {
+    const experiment = lesson.buildExperiment!(seed, isFollowUp)
+    const played: (ComparedRun & { name: string })[] = []
+    for (const { name, script } of experiment.runs) {
+      const trace = await simulateUntil(connection.api, script, experiment.until)
       if (typeof trace === 'string') {
         failure = trace
         return null
@@ -67,12 +67,12 @@
     }
     const traces = played.map(({ trace }) => trace!)
     runs = played
-    facts = staged.facts(traces)
-    return staged.answer(traces)
+    facts = experiment.facts(traces)
+    return experiment.answer(traces)
   }
 
-  async function onRule({ id: asWritten, fails }: { id: string; fails: number }): Promise<number | null> {
-    const result = await connection.api.asWritten({ asWritten, ...(isAgain ? { seed } : {}) })
+  async function answerFromRule({ id: ruleId, failureAnswer }: { id: string; failureAnswer: number }): Promise<number | null> {
+    const result = await connection.api.asWritten({ asWritten: ruleId, ...(isFollowUp ? { seed } : {}) })
     if (!result.ok) {
       failure = result.message
       return null
@@ -82,24 +82,24 @@
     // The follow-up asks whether the rule fails again (answer 0 is yes). The `ownBlock` lesson asks
     // the opposite, whether the chain makes progress.
     const hasFailed = report.failed.written
-    if (isAgain) return lesson.name === 'ownBlock' ? Number(hasFailed) : Number(!hasFailed)
-    return hasFailed ? fails : answers.findIndex((_, i) => i !== fails)
+    if (isFollowUp) return lesson.name === 'ownBlock' ? Number(hasFailed) : Number(!hasFailed)
+    return hasFailed ? failureAnswer : answers.findIndex((_, i) => i !== failureAnswer)
   }
-  const linkTo = (index: number) => `#/lab?${queryOf({ script: runs[index]!.script, at: 6100 }) ?? ''}`
+  const linkTo = (index: number) => `#/lab?${formatLabLink({ script: runs[index]!.script, at: 6100 }) ?? ''}`
 </script>
 
 <section class="card stack wide" aria-labelledby="{id}-question">
   <h2 id="{id}-question">{question}</h2>
-  <fieldset disabled={truth !== null || isRunning}>
+  <fieldset disabled={correctAnswer !== null || isRunning}>
     <legend class="visually-hidden">{lessonText.predict}</legend>
     {#each answers as answer, i (i)}
-      <label class={{ chosen: guess === i, truth: truth === i }}>
+      <label class={{ chosen: guess === i, truth: correctAnswer === i }}>
         <input type="radio" name="{id}-answer" value={i} bind:group={guess} />
         {answer}
       </label>
     {/each}
   </fieldset>
-  {#if truth === null}
+  {#if correctAnswer === null}
     <div>
       <button class="button primary" type="button" disabled={guess === null || isRunning} onclick={run}
         >{isRunning ? lessonText.running : lessonText.run}</button
@@ -107,20 +107,20 @@
     </div>
   {/if}
   {#if failure !== null}<p role="alert">{lessonText.failed(failure)}</p>{/if}
-  {#if truth !== null && guess !== null}
+  {#if correctAnswer !== null && guess !== null}
     <div class="stack" role="status">
       <h3>{lessonText.happened}</h3>
-      <p><b>{guess === truth ? lessonText.right : `${lessonText.wrong(answers[guess]!)}${answers[truth]!}.`}</b></p>
+      <p><b>{guess === correctAnswer ? lessonText.right : `${lessonText.wrong(answers[guess]!)}${answers[correctAnswer]!}.`}</b></p>
       {#each facts as fact (fact)}<p>{fact}</p>{/each}
     </div>
     {#if runs.length > 0}
-      <Rows runs={runs.map(each => ({ ...each, note: '' }))} {at} ongo={time => (at = time)} />
+      <RunComparison runs={runs.map(each => ({ ...each, note: '' }))} {at} onseek={time => (at = time)} />
       <div class="actions">
         {#each runs as { name }, i (name)}<a class="button" href={linkTo(i)}>{lessonText.play}: {name}</a>{/each}
       </div>
     {/if}
     {#if report !== null}
-      <Table label={report.seedRule} columns={[lessonText.figure, lessonText.written, lessonText.sound]}>
+      <Table label={report.seedRule} columns={[lessonText.metric, lessonText.written, lessonText.sound]}>
         {#each report.figures as { label, written, sound } (label)}<tr><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr>{/each}
       </Table>
     {/if}

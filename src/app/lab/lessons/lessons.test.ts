@@ -2,43 +2,43 @@ import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { lessonText } from '../../i18n/lessons'
 import type { LessonName } from '../../i18n/lessons'
-import { AS_WRITTEN } from '../../../sim/asWritten/index'
-import { LabRuns } from '../../../sim/lab/labRuns'
+import { FLAWED_RULES } from '../../../sim/asWritten/index'
+import { LabRunManager } from '../../../sim/lab/labRuns'
 import { Trace } from '../trace'
 import { FIRST_SEED, LESSONS } from './lessons'
 
-const runs = new LabRuns(async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }))
+const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }))
 
-async function answerOf(name: LessonName, seed: number, isAgain: boolean): Promise<string> {
-  const { on } = LESSONS.find(lesson => lesson.name === name)!
-  const staged = on!(seed, isAgain)
+async function answerOf(name: LessonName, seed: number, isFollowUp: boolean): Promise<string> {
+  const { buildExperiment } = LESSONS.find(lesson => lesson.name === name)!
+  const experiment = buildExperiment!(seed, isFollowUp)
   const traces: Trace[] = []
-  for (const { script } of staged.runs) {
+  for (const { script } of experiment.runs) {
     const opened = await runs.open(script)
     if (!opened.ok) throw new Error(opened.message)
-    const piece = await runs.play(opened.value.id, staged.until)
+    const piece = await runs.play(opened.value.id, experiment.until)
     if (!piece.ok) throw new Error(piece.message)
-    const trace = new Trace(opened.value, staged.until)
+    const trace = new Trace(opened.value, experiment.until)
     trace.add(piece.value)
     traces.push(trace)
   }
-  expect(staged.facts(traces)).toHaveLength(staged.runs.length)
+  expect(experiment.facts(traces)).toHaveLength(experiment.runs.length)
   const { answers, again, againAnswers } = lessonText.lessons[name]
   expect(again).not.toBe('')
-  return (isAgain ? (againAnswers ?? answers) : answers)[staged.answer(traces)]!
+  return (isFollowUp ? (againAnswers ?? answers) : answers)[experiment.answer(traces)]!
 }
 
 describe('lab lessons', () => {
   it('defines twelve lessons, each with either an experiment or a known flawed rule', () => {
     expect(LESSONS).toHaveLength(12)
-    for (const { name, on, rule } of LESSONS) {
-      expect((on === null) !== (rule === null), name).toBe(true)
+    for (const { name, buildExperiment, rule } of LESSONS) {
+      expect((buildExperiment === null) !== (rule === null), name).toBe(true)
       if (rule === null) continue
       expect(
-        AS_WRITTEN.some(({ id }) => id === rule.id),
+        FLAWED_RULES.some(({ id }) => id === rule.id),
         name
       ).toBe(true)
-      expect(rule.fails).toBeLessThan(lessonText.lessons[name].answers.length)
+      expect(rule.failureAnswer).toBeLessThan(lessonText.lessons[name].answers.length)
     }
   })
 

@@ -5,13 +5,13 @@
    * Asks the user to predict the outcome before a level starts. `question` holds the question
    * followed by its possible answers. The rest of the run stays hidden until the user answers.
    */
-  let { ask, onanswer }: { ask: readonly string[]; onanswer: (guess: number) => void } = $props()
+  let { question, onanswer }: { question: readonly string[]; onanswer: (guess: number) => void } = $props()
 </script>
 
 <section class="sheet stack" aria-labelledby="ask">
   <p class="muted small">{levelText.first}</p>
-  <h2 id="ask">{ask[0]}</h2>
+  <h2 id="ask">{question[0]}</h2>
   <div class="stack">
-    {#each ask.slice(1) as answer, i (i)}<button class="button" type="button" onclick={() => onanswer(i)}>{answer}</button>{/each}
+    {#each question.slice(1) as answer, i (i)}<button class="button" type="button" onclick={() => onanswer(i)}>{answer}</button>{/each}
   </div>
 </section>

@@ -6,23 +6,23 @@
   /** Shows whether the current run meets the level's goal and how many moves the user has left. */
   let { level, verdict, moves, guess }: { level: Level; verdict: Verdict; moves: number; guess: number | null } = $props()
 
-  const isOver = $derived(level.most !== null && moves > level.most)
-  const isSolved = $derived(verdict.isSolved && !isOver)
+  const isOverLimit = $derived(level.maxMoves !== null && moves > level.maxMoves)
+  const isSolved = $derived(verdict.isSolved && !isOverLimit)
   const next = $derived(LEVELS[level.number] ?? null)
-  const ask = $derived(levelText.asks[level.name])
+  const question = $derived(levelText.asks[level.name])
 </script>
 
 <div class={['coach', isSolved && 'solved']}>
   <p class="eyebrow">
-    {[levelText.level(level.number), isSolved ? `✓ ${levelText.solved}` : moves > 0 || level.most !== null ? levelText.moves(moves, level.most) : '']
+    {[levelText.level(level.number), isSolved ? `✓ ${levelText.solved}` : moves > 0 || level.maxMoves !== null ? levelText.moves(moves, level.maxMoves) : '']
       .filter(Boolean)
       .join(' · ')}
   </p>
   <p role="status">{verdict.text}</p>
-  {#if isSolved && ask !== undefined && guess !== null}
-    <p class="small">{levelText.said(ask[guess + 1]!)}. {guess === level.answer ? levelText.right : levelText.wrong}</p>
+  {#if isSolved && question !== undefined && guess !== null}
+    <p class="small">{levelText.prediction(question[guess + 1]!)}. {guess === level.answer ? levelText.right : levelText.wrong}</p>
   {/if}
-  {#if isSolved && level.best !== null && moves > level.best}<p class="small">{levelText.best(level.best)}</p>{/if}
+  {#if isSolved && level.minMoves !== null && moves > level.minMoves}<p class="small">{levelText.best(level.minMoves)}</p>{/if}
   <div class="actions">
     {#if isSolved && next !== null}<a class="button primary" href="#/lab/level/{next.number}">{levelText.next}</a>{/if}
     <a class="button" href="#/lab/levels">{levelText.all}</a>

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { levelText } from '../../i18n/levels'
-  import Mark from '../../components/Mark.svelte'
-  import { Done } from '../done.svelte'
+  import Avatar from '../../components/Mark.svelte'
+  import { Progress } from '../done.svelte'
   import { layoutOf } from '../layout'
-  import { outBy, splitAt } from '../moment'
+  import { outageAt, partitionAt } from '../moment'
   import { LEVELS, LEVELS_KEY, type Chapter, type Level } from './levels'
 
   /** Lists all levels by chapter, each with an emblem that shows its starting network. */
-  const solved = new Done(
+  const solved = new Progress(
     LEVELS_KEY,
     LEVELS.map(({ name }) => name)
   )
@@ -15,11 +15,11 @@
   const next = $derived(LEVELS.find(({ name }) => !solved.has(name)) ?? null)
 
   /** The side length of an emblem and the size of the avatars in it. */
-  const SIDE = 104
-  const NODE = 22
-  const placesOf = ({ script }: Level) =>
-    layoutOf(SIDE * 3, SIDE, script.nodes).nodes.map(({ x, y }) => ({ x: (x - SIDE * 1.5) * 1.05 + SIDE / 2, y: (y - SIDE / 2) * 1.05 + SIDE / 2 }))
-  const isOutOf = (level: Level, node: number) => !level.isHidden && outBy(level.script, node, level.at) !== null
+  const EMBLEM_PX = 104
+  const AVATAR_PX = 22
+  const nodePositions = ({ script }: Level) =>
+    layoutOf(EMBLEM_PX * 3, EMBLEM_PX, script.nodes).nodes.map(({ x, y }) => ({ x: (x - EMBLEM_PX * 1.5) * 1.05 + EMBLEM_PX / 2, y: (y - EMBLEM_PX / 2) * 1.05 + EMBLEM_PX / 2 }))
+  const isDownAtStart = (level: Level, node: number) => !level.isHidden && outageAt(level.script, node, level.at) !== null
 </script>
 
 <header>
@@ -43,16 +43,16 @@
         <li>
           <a href="#/lab/level/{level.number}">
             <span class={['emblem', solved.has(level.name) && 'solved']} aria-hidden="true">
-              {#each placesOf(level) as { x, y }, node (node)}
-                <i class={{ out: isOutOf(level, node) }} style:left="{x}px" style:top="{y}px"
-                  ><Mark publicKey={String(node)} size="{NODE}px" eyes={isOutOf(level, node) ? 'crossed' : 'none'} /></i
+              {#each nodePositions(level) as { x, y }, node (node)}
+                <i class={{ out: isDownAtStart(level, node) }} style:left="{x}px" style:top="{y}px"
+                  ><Avatar publicKey={String(node)} size="{AVATAR_PX}px" eyes={isDownAtStart(level, node) ? 'crossed' : 'none'} /></i
                 >
               {/each}
-              {#if splitAt(level.script, level.at)}<b class="tear"></b>{/if}
+              {#if partitionAt(level.script, level.at)}<b class="tear"></b>{/if}
               {#if solved.has(level.name)}<b class="mark">✓</b>{/if}
             </span>
             <span><span class="muted">{level.number}</span> {levelText.titles[level.name][0]}</span>
-            {#if solved.has(level.name)}<span class="visually-hidden">{levelText.solvedMark}</span>{/if}
+            {#if solved.has(level.name)}<span class="visually-hidden">{levelText.solvedLabel}</span>{/if}
           </a>
         </li>
       {/each}

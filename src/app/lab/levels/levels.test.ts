@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { wordsUntil } from '../../../bridge/lab'
-import type { Act, LabScript } from '../../../bridge/lab'
+import { digestHorizonMs } from '../../../bridge/lab'
+import type { LabAction, LabScript } from '../../../bridge/lab'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { FAMILIES } from '../../../core/families/registry'
 import { levelText } from '../../i18n/levels'
 import type { LevelName } from '../../i18n/levels'
-import { LabRuns } from '../../../sim/lab/labRuns'
-import { nameOf } from '../moment'
+import { LabRunManager } from '../../../sim/lab/labRuns'
+import { messageNameOf } from '../moment'
 import { Trace } from '../trace'
-import { JUDGED_MS, LEVELS, movesIn } from './levels'
+import { CHECKED_PERIOD_MS, LEVELS, countMoves } from './levels'
 import type { Level } from './levels'
 
-const runs = new LabRuns(async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }))
+const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }))
 
 async function play(script: LabScript, until: number): Promise<Trace> {
   const opened = await runs.open(script)
@@ -24,51 +24,51 @@ async function play(script: LabScript, until: number): Promise<Trace> {
 }
 
 interface Solution {
-  acts?: Act[]
+  acts?: LabAction[]
   node?: number
   at?: number
   script?: Partial<LabScript>
 }
 
-const out = (node: number, at: number): Act => ({ do: 'off', node, at, until: null })
+const crash = (node: number, at: number): LabAction => ({ do: 'off', node, at, until: null })
 /**
  * Returns the votes for block 3 that arrive after (`late`) or before their receiver has a quorum.
  */
-const votesFor3 = (trace: Trace, late: boolean) =>
+const votesForThirdBlock = (trace: Trace, late: boolean) =>
   Array.from({ length: trace.length }, (_, i) => i).filter(i => {
-    const { kind, height, to, nth } = nameOf(trace, i)
-    const enough = trace.heights.get(3)!.proved.get(to)?.at ?? 0
+    const { kind, height, to, nth } = messageNameOf(trace, i)
+    const enough = trace.heights.get(3)!.notarised.get(to)?.at ?? 0
     return kind === 'vote' && height === 3 && nth === 0 && trace.messages.fate[i] === 0 && trace.messages.arriveAt[i]! > enough === late
   })
-const lastFinal = (trace: Trace, height: number) => [...trace.heights.get(height)!.final].sort(([, a], [, b]) => b.at - a.at)[0]![0]
+const lastNodeToFinalise = (trace: Trace, height: number) => [...trace.heights.get(height)!.final].sort(([, a], [, b]) => b.at - a.at)[0]![0]
 
 /** One solution for each level. */
-const SOLUTIONS: Record<LevelName, (level: Level, base: Trace) => Solution> = {
-  fourthVote: (_, base) => ({ at: Math.min(...[...base.heights.get(3)!.proved.values()].map(({ at }) => at)) }),
-  lastToKnow: (_, base) => ({ node: lastFinal(base, 3) }),
-  costlyLoss: ({ script }, base) => ({ acts: [...script.acts, { do: 'lose', message: nameOf(base, votesFor3(base, false)[0]!) }] }),
-  freeLoss: (_, base) => ({ acts: [{ do: 'lose', message: nameOf(base, votesFor3(base, true)[0]!) }] }),
+const SOLUTIONS: Record<LevelName, (level: Level, baseline: Trace) => Solution> = {
+  fourthVote: (_, baseline) => ({ at: Math.min(...[...baseline.heights.get(3)!.notarised.values()].map(({ at }) => at)) }),
+  lastToKnow: (_, baseline) => ({ node: lastNodeToFinalise(baseline, 3) }),
+  costlyLoss: ({ script }, baseline) => ({ acts: [...script.acts, { do: 'lose', message: messageNameOf(baseline, votesForThirdBlock(baseline, false)[0]!) }] }),
+  freeLoss: (_, baseline) => ({ acts: [{ do: 'lose', message: messageNameOf(baseline, votesForThirdBlock(baseline, true)[0]!) }] }),
   inTime: ({ at }) => ({ acts: [{ do: 'off', node: 3, at: 4500, until: at }] }),
   oneMove: ({ at }) => ({ acts: [{ do: 'split', left: [0, 1], at, until: null }] }),
-  fewestOut: ({ at }) => ({ acts: [out(0, at), out(1, at)] }),
+  fewestOut: ({ at }) => ({ acts: [crash(0, at), crash(1, at)] }),
   oneHalf: ({ at }) => ({ acts: [{ do: 'split', left: [0], at, until: null }] }),
-  stolenTurn: ({ at }, base) => {
-    const first = base.blocks.find(({ height, rank }) => height === 4 && rank === 0)!.maker
+  stolenTurn: ({ at }, baseline) => {
+    const first = baseline.blocks.find(({ height, rank }) => height === 4 && rank === 0)!.maker
     return { acts: [{ do: 'split', left: [first], at, until: null }] }
   },
-  twoTruths: ({ at }, base) => {
-    const first = base.blocks.find(({ height, rank }) => height === 3 && rank === 0)!.maker
+  twoTruths: ({ at }, baseline) => {
+    const first = baseline.blocks.find(({ height, rank }) => height === 3 && rank === 0)!.maker
     return { acts: [{ do: 'lie', node: first, at, how: 'two' }] }
   },
-  repair: ({ at, script }) => ({ acts: script.acts.map(act => ({ ...act, until: at }) as Act) }),
-  sentTwice: ({ script }, base) => {
+  repair: ({ at, script }) => ({ acts: script.acts.map(act => ({ ...act, until: at }) as LabAction) }),
+  sentTwice: ({ script }, baseline) => {
     const lost = script.acts.find(act => act.do === 'lose')!
-    expect(base.length).toBeGreaterThan(0)
+    expect(baseline.length).toBeGreaterThan(0)
     return { acts: [...script.acts, { do: 'twice', message: 'message' in lost ? lost.message : null! }] }
   },
   liar: () => ({ node: 4 }),
   slowLink: ({ at, script }) => ({ acts: script.acts.map(act => (act.do === 'slow' ? { ...act, until: at } : act)) }),
-  fewBack: ({ at, script }) => ({ acts: script.acts.map(act => ('node' in act && act.node < 2 ? ({ ...act, until: at } as Act) : act)) }),
+  fewBack: ({ at, script }) => ({ acts: script.acts.map(act => ('node' in act && act.node < 2 ? ({ ...act, until: at } as LabAction) : act)) }),
   fewMessages: () => ({ script: { family: 'chaos', mode: null } }),
   noWaiting: () => ({ script: { family: 'chaos', mode: null } }),
   slowWins: () => ({ script: { family: 'chaos', mode: null } }),
@@ -93,11 +93,11 @@ describe('lab levels', () => {
   it.each(LEVELS.map(level => [level.number, level.name, level] as const))(
     'level %i (%s) starts unsolved and accepts its reference solution',
     async (_, name, level) => {
-      const until = level.at + JUDGED_MS
-      const base = await play(level.script, until)
-      const { acts, node = null, at = level.at, script } = SOLUTIONS[name](level, base)
+      const until = level.at + CHECKED_PERIOD_MS
+      const baseline = await play(level.script, until)
+      const { acts, node = null, at = level.at, script } = SOLUTIONS[name](level, baseline)
       const solved = { ...level.script, ...script, acts: acts ?? level.script.acts }
-      const trace = await play(solved, Math.max(until, wordsUntil(solved)))
+      const trace = await play(solved, Math.max(until, digestHorizonMs(solved)))
       const families = level.comparesRules
         ? await Promise.all(
             FAMILIES.map(async ({ name: family }) => {
@@ -106,12 +106,12 @@ describe('lab levels', () => {
             })
           )
         : null
-      expect(level.judge({ trace: base, base, script: level.script, at: level.at, node: null, families }).isSolved, 'untouched').toBe(false)
-      const verdict = level.judge({ trace, base, script: solved, at, node, families })
+      expect(level.check({ trace: baseline, baseline, script: level.script, at: level.at, node: null, families }).isSolved, 'untouched').toBe(false)
+      const verdict = level.check({ trace, baseline, script: solved, at, node, families })
       expect(verdict, verdict.text).toMatchObject({ isSolved: true })
-      const moves = movesIn(level.script.acts, solved.acts)
-      if (acts !== undefined) expect(moves).toBe(level.best)
-      if (level.most !== null) expect(moves).toBeLessThanOrEqual(level.most)
+      const moves = countMoves(level.script.acts, solved.acts)
+      if (acts !== undefined) expect(moves).toBe(level.minMoves)
+      if (level.maxMoves !== null) expect(moves).toBeLessThanOrEqual(level.maxMoves)
     },
     60_000
   )

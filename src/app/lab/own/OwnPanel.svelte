@@ -1,6 +1,6 @@
 <script lang="ts">
   import { messageOf } from '../../../bridge/failure'
-  import { played } from '../../../bridge/labLink'
+  import { scriptWithCastNames } from '../../../bridge/labLink'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab'
   import CodeEditor from '../../screens/agent/CodeEditor.svelte'
@@ -11,34 +11,34 @@
    * An editor for the user's custom rules, shown beside the diagram. `rulesSource` is the text in
    * the editor.
    */
-  let { lab, words = $bindable(), onclose, oncompare }: { lab: Lab; words: string; onclose: () => void; oncompare: () => void } = $props()
+  let { lab, rulesSource = $bindable(), onclose, oncompare }: { lab: Lab; rulesSource: string; onclose: () => void; oncompare: () => void } = $props()
 
   const { own: text } = labText
   const EXAMPLES: readonly ExampleName[] = ['rank', 'taste', 'lie']
 
-  let isTrying = $state(false)
-  let refused = $state<{ line: number | null; message: string } | null>(null)
+  let isChecking = $state(false)
+  let rejection = $state<{ line: number | null; message: string } | null>(null)
   const current = $derived(lab.script.own ?? null)
   /** The first error that the script raised during the run. */
-  const trouble = $derived((void lab.told, current === null ? null : lab.trace!.trouble))
-  const problem = $derived(refused ?? (trouble === null ? null : { line: trouble.line, message: text.trouble(trouble.at, trouble.line, trouble.text) }))
-  const marks = $derived(problem?.line == null ? [] : [{ line: problem.line, severity: 'error' as const, message: problem.message }])
+  const runtimeError = $derived((void lab.version, current === null ? null : lab.trace!.scriptError))
+  const problem = $derived(rejection ?? (runtimeError === null ? null : { line: runtimeError.line, message: text.scriptError(runtimeError.at, runtimeError.line, runtimeError.text) }))
+  const diagnostics = $derived(problem?.line == null ? [] : [{ line: problem.line, severity: 'error' as const, message: problem.message }])
 
   async function run() {
-    isTrying = true
-    refused = null
-    const script = { ...lab.script, own: { text: words, isRule: true } }
+    isChecking = true
+    rejection = null
+    const script = { ...lab.script, own: { text: rulesSource, isRule: true } }
     try {
       // Open the script on trial first, so that an invalid one leaves the current run unchanged.
-      const opened = await lab.connection.api.openLab(played({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) }))
+      const opened = await lab.connection.api.openLab(scriptWithCastNames({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) }))
       if (opened.ok) {
         await lab.connection.api.closeLab(opened.value.id)
         await lab.open(script, lab.at)
-      } else refused = { line: Number(/^Line (\d+):/.exec(opened.message)?.[1] ?? Number.NaN) || null, message: opened.message }
+      } else rejection = { line: Number(/^Line (\d+):/.exec(opened.message)?.[1] ?? Number.NaN) || null, message: opened.message }
     } catch (error) {
-      refused = { line: null, message: messageOf(error) }
+      rejection = { line: null, message: messageOf(error) }
     }
-    isTrying = false
+    isChecking = false
   }
 
   function onkeydown(event: KeyboardEvent) {
@@ -55,13 +55,13 @@
   </header>
   <div class="flow">
     {#each EXAMPLES as name (name)}
-      <button class="button" type="button" onclick={() => ((words = exampleOf(name, lab.trace!.room.names)), (refused = null))}>{text.examples[name]}</button>
+      <button class="button" type="button" onclick={() => ((rulesSource = exampleOf(name, lab.trace!.room.names)), (rejection = null))}>{text.examples[name]}</button>
     {/each}
   </div>
-  <CodeEditor value={words} language="javascript" label={text.heading} problems={marks} onchange={value => (words = value)} />
+  <CodeEditor value={rulesSource} language="javascript" label={text.heading} problems={diagnostics} onchange={value => (rulesSource = value)} />
   {#if problem !== null}<p class="error" role="alert">{problem.message}</p>{/if}
   <div class="flow">
-    <button class="button primary" type="button" disabled={isTrying || words.trim() === ''} onclick={run}>{isTrying ? text.trying : text.run}</button>
+    <button class="button primary" type="button" disabled={isChecking || rulesSource.trim() === ''} onclick={run}>{isChecking ? text.trying : text.run}</button>
     {#if current !== null}
       <button class="button" type="button" onclick={oncompare}>{text.compare}</button>
       <button class="button" type="button" onclick={() => void lab.open({ ...lab.script, own: undefined }, lab.at)}>{text.remove}</button>

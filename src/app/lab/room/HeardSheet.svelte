@@ -1,46 +1,46 @@
 <script lang="ts">
-  import { LAB_KINDS } from '../../../bridge/lab'
+  import { LAB_MESSAGE_KINDS } from '../../../bridge/lab'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab'
   import { clockTime } from '../../logic/format'
-  import Mark from '../../components/Mark.svelte'
-  import { outBy } from '../moment'
-  import type { RoomReel } from './roomReel.svelte'
+  import Avatar from '../../components/Mark.svelte'
+  import { outageAt } from '../moment'
+  import type { RoomPlayback } from './roomReel.svelte'
 
   /**
    * Lists the messages that this tab received from one node for the current height. `crashHref`
    * links to a simulation in which that node has crashed.
    */
-  let { reel, node, without }: { reel: RoomReel; node: number; without: string | null } = $props()
+  let { playback, node, crashHref }: { playback: RoomPlayback; node: number; crashHref: string | null } = $props()
 
-  const { heard } = labText
-  const room = $derived(reel.room!)
+  const { recorded: text } = labText
+  const room = $derived(playback.room!)
   const member = $derived(room.members[node]!)
-  const story = $derived(reel.moment!.story)
-  const silence = $derived(outBy(room.script, node, reel.at))
-  const words = $derived.by(() => {
+  const timeline = $derived(playback.moment!.timeline)
+  const silence = $derived(outageAt(room.script, node, playback.at))
+  const messages = $derived.by(() => {
     const { messages: m, length } = room.trace
-    if (story === null) return []
-    const said: { kind: (typeof LAB_KINDS)[number]; later: number }[] = []
-    for (let i = story.firstMessage; i < length; i++)
-      if (m.height[i] === story.height && m.from[i] === node && m.arriveAt[i]! <= reel.at)
-        said.push({ kind: LAB_KINDS[m.kind[i]!]!, later: m.arriveAt[i]! - story.struckAt })
-    return said
+    if (timeline === null) return []
+    const received: { kind: (typeof LAB_MESSAGE_KINDS)[number]; offsetMs: number }[] = []
+    for (let i = timeline.firstMessage; i < length; i++)
+      if (m.height[i] === timeline.height && m.from[i] === node && m.arriveAt[i]! <= playback.at)
+        received.push({ kind: LAB_MESSAGE_KINDS[m.kind[i]!]!, offsetMs: m.arriveAt[i]! - timeline.proposedAt })
+    return received
   })
 </script>
 
 <section class="sheet" aria-label={member.name}>
   <header>
-    <h2><Mark publicKey={String(node)} size="30px" eyes={silence === null ? 'open' : 'closed'} /> {node === room.me ? heard.own(member.name) : member.name}</h2>
-    <button class="button plain icon" type="button" onclick={() => (reel.chosen = null)} aria-label={t.close}>✕</button>
+    <h2><Avatar publicKey={String(node)} size="30px" eyes={silence === null ? 'open' : 'closed'} /> {node === room.me ? text.own(member.name) : member.name}</h2>
+    <button class="button plain icon" type="button" onclick={() => (playback.chosen = null)} aria-label={t.close}>✕</button>
   </header>
-  {#if silence !== null}<p>{heard.silentSince(clockTime(room.beganAt + silence.at))}</p>
-  {:else if words.length === 0 && story !== null}<p>{heard.nothingSaid(story.height)}</p>{/if}
-  {#if words.length > 0}<p class="muted small">{heard.about(story!.height)}</p>{/if}
+  {#if silence !== null}<p>{text.silentSince(clockTime(room.beganAt + silence.at))}</p>
+  {:else if messages.length === 0 && timeline !== null}<p>{text.nothingReceived(timeline.height)}</p>{/if}
+  {#if messages.length > 0}<p class="muted small">{text.about(timeline!.height)}</p>{/if}
   <ul>
-    {#each words as { kind, later }, i (i)}<li>{heard.said[kind as 'block' | 'vote' | 'final']} <b>{heard.later(later)}</b></li>{/each}
+    {#each messages as { kind, offsetMs }, i (i)}<li>{text.received[kind as 'block' | 'vote' | 'final']} <b>{text.later(offsetMs)}</b></li>{/each}
   </ul>
-  {#if without !== null}<a class="button" href={without}>{heard.goOnWithout(member.name)}</a>{/if}
+  {#if crashHref !== null}<a class="button" href={crashHref}>{text.goOnWithout(member.name)}</a>{/if}
 </section>
 
 <style>

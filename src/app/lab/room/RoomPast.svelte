@@ -1,22 +1,22 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import type { Act } from '../../../bridge/lab'
-  import { queryOf } from '../../../bridge/labLink'
+  import type { LabAction } from '../../../bridge/lab'
+  import { formatLabLink } from '../../../bridge/labLink'
   import { useApp } from '../../context'
   import { labText } from '../../i18n/lab'
   import { clockTime } from '../../logic/format'
   import NodeNeeded from '../../components/NodeNeeded.svelte'
-  import { windByKey } from '../keys'
-  import { playing, type StepBy } from '../reel.svelte'
-  import Deck from '../Deck.svelte'
-  import Faces from '../Faces.svelte'
-  import Stage from '../Stage.svelte'
-  import Strip from '../Strip.svelte'
+  import { handlePlaybackKeydown } from '../keys'
+  import { startPlaybackLoop, type StepBy } from '../reel.svelte'
+  import PlaybackControls from '../Deck.svelte'
+  import AvatarProvider from '../Faces.svelte'
+  import RunDiagram from '../Stage.svelte'
+  import RunOverview from '../Strip.svelte'
   import TimeSlider from '../TimeSlider.svelte'
-  import { simulationOf } from './heard'
-  import HeardSheet from './HeardSheet.svelte'
-  import { RoomReel } from './roomReel.svelte'
-  import { sayHeard } from './say'
+  import { simulationLinkOf } from './heard'
+  import RecordedNodeSheet from './HeardSheet.svelte'
+  import { RoomPlayback } from './roomReel.svelte'
+  import { narrateRecordedMoment } from './say'
   import '../bench.css'
 
   /**
@@ -26,9 +26,9 @@
   const { session, router } = useApp()
 
   /** How often new messages are fetched while playback is at the end of the recording. */
-  const NEW_EVERY_MS = 1000
+  const REFRESH_INTERVAL_MS = 1000
 
-  const reel = new RoomReel(
+  const playback = new RoomPlayback(
     since => session.tab.ask(api => api.past(since)),
     () => {
       const { agents, status, rules } = session.node
@@ -36,85 +36,85 @@
     }
   )
   let stepBy = $state<StepBy>('moment')
-  const { heard } = labText
+  const { recorded: text } = labText
   const isFull = $derived(session.live && session.node.status?.role !== 'light')
-  const said = $derived(reel.room === null || reel.moment === null ? null : sayHeard(reel.room, reel.moment))
+  const narration = $derived(playback.room === null || playback.moment === null ? null : narrateRecordedMoment(playback.room, playback.moment))
 
   $effect(() => {
-    if (isFull) untrack(() => void reel.refresh())
+    if (isFull) untrack(() => void playback.refresh())
   })
   onMount(() => {
     const timer = setInterval(() => {
-      if (isFull && document.visibilityState === 'visible' && (reel.room === null || reel.isAtEnd || reel.room.stories.length === 0)) void reel.refresh()
-    }, NEW_EVERY_MS)
+      if (isFull && document.visibilityState === 'visible' && (playback.room === null || playback.isAtEnd || playback.room.timelines.length === 0)) void playback.refresh()
+    }, REFRESH_INTERVAL_MS)
     return () => clearInterval(timer)
   })
-  $effect(() => playing(reel))
+  $effect(() => startPlaybackLoop(playback))
 
-  const hrefOf = (acts: (at: number) => Act[] = () => []): string | null => {
-    if (reel.room === null) return null
-    const { at } = simulationOf(reel.room, reel.at)
-    const query = queryOf(simulationOf(reel.room, reel.at, acts(at)))
+  const simulationHref = (acts: (at: number) => LabAction[] = () => []): string | null => {
+    if (playback.room === null) return null
+    const { at } = simulationLinkOf(playback.room, playback.at)
+    const query = formatLabLink(simulationLinkOf(playback.room, playback.at, acts(at)))
     return query === null ? null : `#/lab?${query}`
   }
-  const away = $derived(reel.room === null ? [] : reel.room.members.flatMap(({ name }, node) => (reel.moment!.seats[node]!.isOut ? [name] : [])))
+  const silentNames = $derived(playback.room === null ? [] : playback.room.members.flatMap(({ name }, node) => (playback.moment!.nodeStates[node]!.isDown ? [name] : [])))
 
-  function cut(left: number[]) {
-    const href = hrefOf(at => [{ do: 'split', left, at, until: null }])
+  function simulatePartition(left: number[]) {
+    const href = simulationHref(at => [{ do: 'split', left, at, until: null }])
     if (href !== null) router.go(href)
   }
 </script>
 
-<svelte:window onkeydowncapture={event => windByKey(event, session.settings.shortcuts, reel, stepBy)} />
+<svelte:window onkeydowncapture={event => handlePlaybackKeydown(event, session.settings.shortcuts, playback, stepBy)} />
 
 <header class="lab-head">
   <div>
-    <h1 tabindex="-1" aria-live={reel.isPlaying ? 'off' : 'polite'}>{said?.head ?? heard.title}</h1>
+    <h1 tabindex="-1" aria-live={playback.isPlaying ? 'off' : 'polite'}>{narration?.headline ?? text.title}</h1>
     <p class="muted">
-      {#if reel.room !== null}<time>{clockTime(reel.room.beganAt + reel.at)}</time>{#if said?.note}&nbsp;·{/if}{/if}
-      {said?.note ?? ''}
+      {#if playback.room !== null}<time>{clockTime(playback.room.beganAt + playback.at)}</time>{#if narration?.note}&nbsp;·{/if}{/if}
+      {narration?.note ?? ''}
     </p>
   </div>
   <div class="actions">
-    <a class="button" href="#/chain">{heard.chain}</a>
+    <a class="button" href="#/chain">{text.chain}</a>
     <a class="button" href="#/lab">{labText.lab}</a>
   </div>
 </header>
 
 {#if !isFull}
-  <section class="card stack"><NodeNeeded needsNode={heard.needsNode} needsFull={heard.needsFull} /></section>
-{:else if reel.failure !== null}<p class="card" role="alert">{reel.failure}</p>
-{:else if reel.room === null || reel.moment === null || said === null}<p class="card" role="status">{heard.loading}</p>
+  <section class="card stack"><NodeNeeded needsNode={text.needsNode} needsFull={text.needsFull} /></section>
+{:else if playback.failure !== null}<p class="card" role="alert">{playback.failure}</p>
+{:else if playback.room === null || playback.moment === null || narration === null}<p class="card" role="status">{text.loading}</p>
 {:else}
-  <Faces places={reel.room.members.map(({ place }) => place)}>
+  <AvatarProvider joinIndices={playback.room.members.map(({ joinIndex }) => joinIndex)}>
     <div class="lab-table">
-      <Stage lab={reel} {said} heardBy={reel.room.me} after={heard.next} oncut={cut} />
-      {#if reel.chosen !== null}
-        {@const node = 'node' in reel.chosen ? reel.chosen.node : reel.chosen.message.from}
-        <HeardSheet {reel} {node} without={node === reel.room.me ? null : hrefOf(at => [{ do: 'off', node, at, until: null }])} />
+      <RunDiagram playback={playback} {narration} observer={playback.room.me} futureLabel={text.next} onpartition={simulatePartition} />
+      {#if playback.chosen !== null}
+        {@const node = 'node' in playback.chosen ? playback.chosen.node : playback.chosen.message.from}
+        <RecordedNodeSheet {playback} {node} crashHref={node === playback.room.me ? null : simulationHref(at => [{ do: 'off', node, at, until: null }])} />
       {/if}
     </div>
-    <TimeSlider lab={reel} says={said.head} />
-  </Faces>
-  <Deck {reel} bind:stepBy>
-    <button class="button" type="button" disabled={reel.isAtEnd} onclick={() => reel.toEnd()}>{heard.now}</button>
-    {#if hrefOf() !== null}<a class="button" href={hrefOf()}>{heard.goOn}</a>{/if}
-  </Deck>
-  <Strip
-    trace={reel.room.trace}
-    told={reel.told}
-    acts={reel.script.acts}
-    at={reel.at}
-    label={heard.minutes}
-    says={said.head}
-    timeOf={time => clockTime(reel.room!.beganAt + time)}
-    ongo={time => {
-      reel.isPlaying = false
-      reel.goTo(time)
+    <TimeSlider playback={playback} valueText={narration.headline} />
+  </AvatarProvider>
+  <PlaybackControls {playback} bind:stepBy>
+    <button class="button" type="button" disabled={playback.isAtEnd} onclick={() => playback.toEnd()}>{text.now}</button>
+    {#if simulationHref() !== null}<a class="button" href={simulationHref()}>{text.goOn}</a>{/if}
+  </PlaybackControls>
+  <RunOverview
+    trace={playback.room.trace}
+    version={playback.version}
+    acts={playback.script.acts}
+    at={playback.at}
+    label={text.minutes}
+    valueText={narration.headline}
+    formatTime={time => clockTime(playback.room!.beganAt + time)}
+    onseek={time => {
+      playback.isPlaying = false
+      playback.goTo(time)
     }}
   />
-  <p class="muted small">{heard.goOnNote(away)}</p>
-  <p class="muted small">{heard.known(reel.room.members[reel.room.me]!.name, reel.room.trace.length)}</p>
+  <p class="muted small">{text.goOnNote(silentNames)}</p>
+  <p class="muted small">{text.known(playback.room.members[playback.room.me]!.name, playback.room.trace.length)}</p>
 {/if}
 
 <style>

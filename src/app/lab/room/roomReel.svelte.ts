@@ -3,37 +3,37 @@
  * while it is at the end of the recording.
  */
 import type { Result } from '../../../bridge/api'
-import type { HeardBlock, RoomPast } from '../../../bridge/past'
+import type { ReceivedBlock, ArrivalHistory } from '../../../bridge/past'
 import type { AgentView, Hex } from '../../../bridge/views'
 import type { Moment } from '../moment'
-import { Reel } from '../reel.svelte'
+import { Playback } from '../reel.svelte'
 import type { Trace } from '../trace'
-import { heardMoment, heardRoom, membersOf } from './heard'
-import type { HeardRoom, RoomRulesNow } from './heard'
+import { recordedMomentAt, buildRecordedRoom, membersOf } from './heard'
+import type { RecordedRoom, CurrentRules } from './heard'
 
 /** The information about the room that the replay needs in addition to the recorded messages. */
-export interface Around {
+export interface RoomInfo {
   agents: readonly AgentView[]
   ownKey: Hex
-  rules: RoomRulesNow
+  rules: CurrentRules
 }
 
-export class RoomReel extends Reel {
-  room = $state.raw<HeardRoom | null>(null)
+export class RoomPlayback extends Playback {
+  room = $state.raw<RecordedRoom | null>(null)
   /** The reason why the recording could not be loaded, or null. */
   failure = $state<string | null>(null)
-  readonly #blocks = new Map<Hex, HeardBlock>()
+  readonly #blocks = new Map<Hex, ReceivedBlock>()
   #until = 0
 
   constructor(
-    readonly ask: (since: number) => Promise<Result<RoomPast>>,
-    readonly around: () => Around
+    readonly fetchPast: (since: number) => Promise<Result<ArrivalHistory>>,
+    readonly roomInfo: () => RoomInfo
   ) {
     super()
   }
 
-  protected override look(_: Trace, time: number): Moment {
-    return heardMoment(this.room!, time)
+  protected override computeMoment(_: Trace, time: number): Moment {
+    return recordedMomentAt(this.room!, time)
   }
 
   get isAtEnd(): boolean {
@@ -41,7 +41,7 @@ export class RoomReel extends Reel {
   }
 
   async refresh(): Promise<void> {
-    const past = await this.ask(this.#until)
+    const past = await this.fetchPast(this.#until)
     if (!past.ok) {
       this.failure = past.message
       return
@@ -49,21 +49,21 @@ export class RoomReel extends Reel {
     const { from, until, blocks } = past.value
     for (const block of blocks) this.#blocks.set(block.hash, block)
     for (const { hash, at } of this.#blocks.values()) if (at < from) this.#blocks.delete(hash)
-    const { agents, ownKey, rules } = this.around()
-    const heard = [...this.#blocks.values()]
-    const members = membersOf(agents, heard)
+    const { agents, ownKey, rules } = this.roomInfo()
+    const recordedBlocks = [...this.#blocks.values()]
+    const members = membersOf(agents, recordedBlocks)
     // A node that has just joined is not on the chain yet.
     if (!members.some(({ publicKey }) => publicKey === ownKey)) return
     const wasAtEnd = this.isAtEnd
-    const room = heardRoom({ from, until, blocks: heard }, members, ownKey, rules)
-    const isFirst = this.room === null || this.room.stories.length === 0
+    const room = buildRecordedRoom({ from, until, blocks: recordedBlocks }, members, ownKey, rules)
+    const isFirst = this.room === null || this.room.timelines.length === 0
     this.#until = until
     this.failure = null
     this.room = room
     this.script = room.script
     this.trace = room.trace
-    this.told++
-    if (isFirst) this.goTo(firstMoment(room))
+    this.version++
+    if (isFirst) this.goTo(initialTime(room))
     else if (wasAtEnd) this.goTo(room.trace.until)
   }
 
@@ -78,7 +78,7 @@ export class RoomReel extends Reel {
  * Returns a time at which the votes for the latest final block are arriving, so the first frame
  * shows some activity.
  */
-function firstMoment({ stories, trace, me }: HeardRoom): number {
-  const story = stories.findLast(({ final }) => final.has(me))
-  return story === undefined ? trace.until : Math.round((story.struckAt + story.final.get(me)!.at) / 2)
+function initialTime({ timelines, trace, me }: RecordedRoom): number {
+  const timeline = timelines.findLast(({ final }) => final.has(me))
+  return timeline === undefined ? trace.until : Math.round((timeline.proposedAt + timeline.final.get(me)!.at) / 2)
 }

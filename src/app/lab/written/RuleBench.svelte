@@ -1,21 +1,21 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import type { AsWrittenReport } from '../../../bridge/api'
+  import type { FlawedRuleReport } from '../../../bridge/api'
   import { messageOf } from '../../../bridge/failure'
   import { labText } from '../../i18n/lab'
   import type { Session } from '../../state/session.svelte'
-  import Segments from '../../components/Segments.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
   import Table from '../../components/Table.svelte'
   import { differenceOf } from '../compare'
-  import { windByKey } from '../keys'
-  import { playing, Reel, type StepBy } from '../reel.svelte'
-  import { sayMoment } from '../say'
-  import Deck from '../Deck.svelte'
-  import Stage from '../Stage.svelte'
-  import Strip from '../Strip.svelte'
+  import { handlePlaybackKeydown } from '../keys'
+  import { startPlaybackLoop, Playback, type StepBy } from '../reel.svelte'
+  import { narrateMoment } from '../say'
+  import PlaybackControls from '../Deck.svelte'
+  import RunDiagram from '../Stage.svelte'
+  import RunOverview from '../Strip.svelte'
   import TimeSlider from '../TimeSlider.svelte'
   import { Trace } from '../trace'
-  import { Anew } from './anew'
+  import { FailingSeedSearch } from './anew'
   import '../bench.css'
 
   /**
@@ -29,32 +29,32 @@
   type Side = 'written' | 'sound'
   const SIDES: readonly Side[] = ['written', 'sound']
 
-  const reel = new Reel()
+  const playback = new Playback()
   const connection = untrack(() => (id === null ? null : session.backend.openSim()))
   onDestroy(() => connection?.close())
-  let report = $state.raw<AsWrittenReport | null>(null)
+  let report = $state.raw<FlawedRuleReport | null>(null)
   let traces = $state.raw<Record<Side, Trace> | null>(null)
   let failure = $state<string | null>(null)
   let side = $state<Side>('written')
   let stepBy = $state<StepBy>('moment')
 
-  async function play(asWritten: string) {
+  async function play(ruleId: string) {
     try {
-      const result = await connection!.api.asWritten({ asWritten, told: true, ...(seed !== null && { seed }) })
+      const result = await connection!.api.asWritten({ asWritten: ruleId, told: true, ...(seed !== null && { seed }) })
       if (!result.ok) {
         failure = result.message
         return
       }
       report = result.value
-      const traceOf = ({ room, piece }: NonNullable<AsWrittenReport['runs']>[Side]) => {
+      const traceOf = ({ room, piece }: NonNullable<FlawedRuleReport['runs']>[Side]) => {
         const trace = new Trace(room, -1)
         trace.add(piece)
         return trace
       }
       traces = { written: traceOf(report.runs!.written), sound: traceOf(report.runs!.sound) }
-      reel.script = { family: '', mode: null, seed: report.seed, nodes: traces.written.nodes, acts: [] }
+      playback.script = { family: '', mode: null, seed: report.seed, nodes: traces.written.nodes, acts: [] }
       show('written')
-      reel.goTo(faultAt)
+      playback.goTo(failureTime)
     } catch (error) {
       failure = messageOf(error)
     }
@@ -62,53 +62,53 @@
   untrack(() => (id === null ? undefined : void play(id)))
 
   function show(which: Side) {
-    const { at } = reel
+    const { at } = playback
     side = which
-    reel.chosen = null
-    reel.trace = traces![which]
-    reel.told++
-    reel.goTo(at)
+    playback.chosen = null
+    playback.trace = traces![which]
+    playback.version++
+    playback.goTo(at)
   }
 
   /** The running search for another seed that shows the same flaw, or null. */
-  let anew = $state.raw<Anew | null>(null)
+  let activeSearch = $state.raw<FailingSeedSearch | null>(null)
   let tried = $state(0)
-  async function look(rule: string) {
-    const looking = new Anew(connection!.api, rule)
-    anew = looking
+  async function findAnotherRun(rule: string) {
+    const search = new FailingSeedSearch(connection!.api, rule)
+    activeSearch = search
     tried = 0
     try {
-      const found = await looking.run(count => (tried = count))
-      if (found !== null && looking.isOn) location.hash = `#/lab/rule/${rule}/${found}`
+      const found = await search.run(count => (tried = count))
+      if (found !== null && search.isRunning) location.hash = `#/lab/rule/${rule}/${found}`
     } catch (error) {
       failure = messageOf(error)
     }
-    anew = null
+    activeSearch = null
   }
   onDestroy(() => {
-    if (anew !== null) anew.isOn = false
+    if (activeSearch !== null) activeSearch.isRunning = false
   })
 
   /**
    * The time of the invariant violation or, if there is none, the time at which the two runs
    * diverge.
    */
-  const faultAt = $derived(traces === null ? 0 : (traces.written.broken?.at ?? differenceOf(traces.sound, traces.written)?.firstAt ?? 0))
-  const said = $derived.by(() => {
-    if (reel.trace === null || reel.moment === null) return null
-    const { broken } = reel.trace
-    const moment = sayMoment(reel.trace, reel.script, reel.moment)
-    return broken !== null && reel.at >= broken.at ? { ...moment, note: text.forkNote } : moment
+  const failureTime = $derived(traces === null ? 0 : (traces.written.broken?.at ?? differenceOf(traces.sound, traces.written)?.firstAt ?? 0))
+  const narration = $derived.by(() => {
+    if (playback.trace === null || playback.moment === null) return null
+    const { broken } = playback.trace
+    const moment = narrateMoment(playback.trace, playback.script, playback.moment)
+    return broken !== null && playback.at >= broken.at ? { ...moment, note: text.forkNote } : moment
   })
-  $effect(() => playing(reel))
+  $effect(() => startPlaybackLoop(playback))
 </script>
 
-<svelte:window onkeydowncapture={event => windByKey(event, session.settings.shortcuts, reel, stepBy)} />
+<svelte:window onkeydowncapture={event => handlePlaybackKeydown(event, session.settings.shortcuts, playback, stepBy)} />
 
 <header class="lab-head">
   <div>
-    <h1 tabindex="-1" aria-live={reel.isPlaying ? 'off' : 'polite'}>{said?.head ?? (id === null ? text.heading : (text.names[id] ?? text.heading))}</h1>
-    <p class="muted">{said?.note ?? (id === null ? text.lead : '')}</p>
+    <h1 tabindex="-1" aria-live={playback.isPlaying ? 'off' : 'polite'}>{narration?.headline ?? (id === null ? text.heading : (text.names[id] ?? text.heading))}</h1>
+    <p class="muted">{narration?.note ?? (id === null ? text.lead : '')}</p>
   </div>
   <div class="actions">
     {#if id !== null}<a class="button" href="#/lab/rules">{text.back}</a>{/if}
@@ -121,45 +121,45 @@
     {#each Object.entries(text.names) as [rule, name] (rule)}<li><a class="card" href="#/lab/rule/{rule}">{name}</a></li>{/each}
   </ol>
 {:else if failure !== null}<p class="card" role="alert">{failure}</p>
-{:else if report === null || traces === null || said === null}<p class="card" role="status">{text.playing}</p>
+{:else if report === null || traces === null || narration === null}<p class="card" role="status">{text.playing}</p>
 {:else}
   <div class="flow">
     <b>{text.names[id]}</b>
-    <Segments label={text.sides} options={SIDES.map(each => [each, text[each]] as const)} bind:value={() => side, show} />
+    <SegmentedControl label={text.sides} options={SIDES.map(each => [each, text[each]] as const)} bind:value={() => side, show} />
   </div>
   <div class="lab-table">
-    <Stage lab={reel} {said} after={labText.heard.next} />
+    <RunDiagram playback={playback} {narration} futureLabel={labText.recorded.next} />
   </div>
-  <TimeSlider lab={reel} says={said.head} />
-  <Deck {reel} bind:stepBy>
-    <button class="button" type="button" onclick={() => (show('written'), reel.goTo(faultAt))}>{text.fault}</button>
-  </Deck>
+  <TimeSlider playback={playback} valueText={narration.headline} />
+  <PlaybackControls {playback} bind:stepBy>
+    <button class="button" type="button" onclick={() => (show('written'), playback.goTo(failureTime))}>{text.fault}</button>
+  </PlaybackControls>
   {#each SIDES as each (each)}
     <section aria-label={text[each]}>
       <p><b>{text[each]}:</b> {each === 'written' ? report.seedRule : report.soundRule}</p>
-      <Strip
+      <RunOverview
         trace={traces[each]}
-        told={reel.told}
-        at={reel.at}
+        version={playback.version}
+        at={playback.at}
         label="{labText.slider}: {text[each]}"
-        says={side === each ? said.head : ''}
-        timeOf={labText.time}
-        ongo={time => {
-          reel.isPlaying = false
+        valueText={side === each ? narration.headline : ''}
+        formatTime={labText.time}
+        onseek={time => {
+          playback.isPlaying = false
           if (side !== each) show(each)
-          reel.goTo(time)
+          playback.goTo(time)
         }}
       />
     </section>
   {/each}
   <div class="flow">
-    {#if anew === null}<button class="button" type="button" onclick={() => look(id)}>{text.anew}</button>
-    {:else}<button class="button" type="button" onclick={() => (anew!.isOn = false)}>{labText.search.stop}</button>{/if}
-    <span class="small" role="status">{anew === null ? text.run(report.seed) : text.tried(tried)}</span>
+    {#if activeSearch === null}<button class="button" type="button" onclick={() => findAnotherRun(id)}>{text.findAgain}</button>
+    {:else}<button class="button" type="button" onclick={() => (activeSearch!.isRunning = false)}>{labText.search.stop}</button>{/if}
+    <span class="small" role="status">{activeSearch === null ? text.run(report.seed) : text.tried(tried)}</span>
   </div>
   <section class="card stack wide">
     <p>{report.seen}</p>
-    <Table label={text.figure} columns={[text.figure, text.written, text.sound]}>
+    <Table label={text.metric} columns={[text.metric, text.written, text.sound]}>
       {#each report.figures as { label, written, sound } (label)}<tr><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr>{/each}
     </Table>
   </section>

@@ -1,19 +1,19 @@
 /** Tries random seeds to find another run in which a flawed rule fails. */
 import type { SimApi } from '../../../bridge/api'
-import { byChance } from '../search'
-import type { Draw } from '../search'
+import { secureRandomInt } from '../search'
+import type { RandomInt } from '../search'
 
 /** The largest seed to try, which keeps the seed short enough for the URL. */
-const SEEDS = 100_000
+const MAX_SEED = 100_000
 
-export class Anew {
+export class FailingSeedSearch {
   /** Set this to false to stop the search after the current run. */
-  isOn = true
+  isRunning = true
 
   constructor(
     readonly api: Pick<SimApi, 'asWritten'>,
     readonly rule: string,
-    readonly draw: Draw = byChance
+    readonly randomInt: RandomInt = secureRandomInt
   ) {}
 
   /**
@@ -22,12 +22,12 @@ export class Anew {
    *   search was stopped
    * @throws Error if the simulator rejects the request
    */
-  async run(tell: (tried: number) => void): Promise<number | null> {
-    for (let tried = 1; this.isOn; tried++) {
-      const seed = 1 + this.draw(SEEDS)
+  async run(onProgress: (tried: number) => void): Promise<number | null> {
+    for (let tried = 1; this.isRunning; tried++) {
+      const seed = 1 + this.randomInt(MAX_SEED)
       const result = await this.api.asWritten({ asWritten: this.rule, seed, seeks: true })
       if (!result.ok) throw new Error(result.message)
-      tell(tried)
+      onProgress(tried)
       const { failed } = result.value
       if (failed.written && !failed.sound) return seed
     }

@@ -75,7 +75,7 @@ export const ellipse = (x: number, y: number, rx: number, ry: number): string =>
 export const polygon = (...points: readonly (readonly [number, number])[]): string => `M${points.map(point => point.join(' ')).join('L')}Z`
 
 /** Joins several paths into one, so that they share a single fill or stroke. */
-export const many = (...paths: string[]): string => paths.join('')
+export const joinPaths = (...paths: string[]): string => paths.join('')
 
 /** The width of the outlines in the artwork, in canvas units. */
 export const OUTLINE = 9
@@ -114,7 +114,7 @@ function mouth(x: number, y: number, r: number, mood: Mood): Shape {
  * Draws a node as a cartoon character with a body, legs and a face. `gaze` ranges from -1 (looking
  * left) to 1 (looking right).
  */
-export function creature(body: Body, x: number, y: number, r: number, ink: Ink, mood: Mood, look = 0): Shape[] {
+export function creature(body: Body, x: number, y: number, r: number, ink: Ink, mood: Mood, gaze = 0): Shape[] {
   const eye = r * 0.22
   const eyeY = y - r * 0.1
   const [left, right] = [x - r * 0.34, x + r * 0.34]
@@ -124,12 +124,12 @@ export function creature(body: Body, x: number, y: number, r: number, ink: Ink, 
     const lids = line(`M${left - eye} ${eyeY}q${eye} ${eye * 1.2} ${2 * eye} 0M${right - eye} ${eyeY}q${eye} ${eye * 1.2} ${2 * eye} 0`, INK, r * 0.1)
     return [legs, trunk, lids, mouth(x, y + r * 0.32, r, mood)]
   }
-  const pupils = fill(many(circle(left + look * eye * 0.45, eyeY, eye * 0.5), circle(right + look * eye * 0.45, eyeY, eye * 0.5)), INK)
+  const eyeDots = fill(joinPaths(circle(left + gaze * eye * 0.45, eyeY, eye * 0.5), circle(right + gaze * eye * 0.45, eyeY, eye * 0.5)), INK)
   const brows =
     mood === 'sly'
       ? [line(`M${left - eye} ${eyeY - eye * 1.7}l${2 * eye} ${eye * 0.8}M${right + eye} ${eyeY - eye * 1.7}l${-2 * eye} ${eye * 0.8}`, INK, r * 0.1)]
       : []
-  return [legs, trunk, inked(many(circle(left, eyeY, eye), circle(right, eyeY, eye)), PAPER, INK, r * 0.06), pupils, ...brows, mouth(x, y + r * 0.32, r, mood)]
+  return [legs, trunk, inked(joinPaths(circle(left, eyeY, eye), circle(right, eyeY, eye)), PAPER, INK, r * 0.06), eyeDots, ...brows, mouth(x, y + r * 0.32, r, mood)]
 }
 
 /** Draws a block as an isometric cube. */

@@ -16,7 +16,7 @@ import {
   LEMON,
   LIME,
   line,
-  many,
+  joinPaths,
   MINT,
   NIGHT,
   ORANGE,
@@ -57,7 +57,7 @@ const outlined = (x: number, y: number, size: number, hint: string): Slot => ({ 
 const bold = (x: number, y: number, size: number, hint: string, colour = INK): Slot => ({ x, y, size, colour, style: 'bold', hint })
 
 const ground = (ink: number): Shape => fill(rect(0, 0, 1000, 1000), ink)
-const STARS = many(
+const STARS = joinPaths(
   ...[
     [90, 120, 6],
     [210, 260, 4],
@@ -89,7 +89,7 @@ const midnight: Template = {
     fill(STARS, LEMON),
     fill('M0 1000V760h90v-70h80v50h70v-110h90v150h90v-60h60v90h120v-80h80v50h70v-130h100v90h80v-60h70v310Z', INK),
     fill(
-      many(
+      joinPaths(
         rect(115, 720, 22, 28),
         rect(260, 670, 22, 28),
         rect(290, 720, 22, 28),
@@ -120,16 +120,16 @@ const fork: Template = {
     fill(polygon([420, 1000], [580, 1000], [830, 680], [680, 680], [500, 860], [320, 680], [170, 680]), LEMON),
     inked(rect(95, 220, 300, 460, 12), TEAL, INK, 12),
     inked(rect(605, 220, 300, 460, 12), RED, INK, 12),
-    inked(many(rect(135, 260, 220, 160, 8), rect(135, 450, 220, 190, 8)), MINT, INK, 8),
-    inked(many(rect(645, 260, 220, 160, 8), rect(645, 450, 220, 190, 8)), ROSE, INK, 8),
-    fill(many(circle(370, 450, 16), circle(630, 450, 16)), LEMON),
+    inked(joinPaths(rect(135, 260, 220, 160, 8), rect(135, 450, 220, 190, 8)), MINT, INK, 8),
+    inked(joinPaths(rect(645, 260, 220, 160, 8), rect(645, 450, 220, 190, 8)), ROSE, INK, 8),
+    fill(joinPaths(circle(370, 450, 16), circle(630, 450, 16)), LEMON),
     inked(rect(40, 60, 410, 125, 16), PAPER, INK, 8),
     inked(rect(550, 60, 410, 125, 16), PAPER, INK, 8),
     ...creature('circle', 500, 740, 84, PERIWINKLE, 'awe', -1)
   ]
 }
 
-const liar: Template = {
+const byzantine: Template = {
   id: 3,
   name: 'Byzantine node',
   scene: 'one sly node tells two listeners two different things',
@@ -146,11 +146,11 @@ const liar: Template = {
   ]
 }
 
-const seat = (i: number, of: number): [number, number] => {
-  const angle = (2 * Math.PI * i) / of
+const chairPosition = (i: number, count: number): [number, number] => {
+  const angle = (2 * Math.PI * i) / count
   return [Math.round(500 + 360 * Math.sin(angle)), Math.round(520 - 330 * Math.cos(angle))]
 }
-const CHAIRS = Array.from({ length: 7 }, (_, i) => seat(i, 7))
+const CHAIRS = Array.from({ length: 7 }, (_, i) => chairPosition(i, 7))
 const quorum: Template = {
   id: 4,
   name: 'Quorum table',
@@ -158,9 +158,9 @@ const quorum: Template = {
   slots: [bold(500, 465, 54, 'five of seven'), bold(500, 590, 54, 'that is a quorum')],
   shapes: [
     ground(TEAL),
-    line(many(...Array.from({ length: 9 }, (_, i) => `M0 ${60 + i * 115}H1000`)), FOREST, 6, 0.5),
+    line(joinPaths(...Array.from({ length: 9 }, (_, i) => `M0 ${60 + i * 115}H1000`)), FOREST, 6, 0.5),
     fill(ellipse(500, 560, 330, 300), INK, 0.25),
-    fill(many(...CHAIRS.map(([x, y]) => circle(x, y, 92))), FOREST),
+    fill(joinPaths(...CHAIRS.map(([x, y]) => circle(x, y, 92))), FOREST),
     inked(circle(500, 520, 268), AMBER, INK, 12),
     line(circle(500, 520, 236), ORANGE, 8),
     ...creature('circle', ...CHAIRS[0]!, 66, PERIWINKLE, 'happy'),
@@ -168,7 +168,7 @@ const quorum: Template = {
     ...creature('triangle', ...CHAIRS[2]!, 66, ORANGE, 'flat', -1),
     ...creature('diamond', ...CHAIRS[5]!, 66, ROSE, 'happy', 1),
     ...creature('pentagon', ...CHAIRS[6]!, 66, VIOLET, 'happy', 1),
-    line(many(...[CHAIRS[3]!, CHAIRS[4]!].map(([x, y]) => circle(x, y, 56))), MINT, 9, 0.8)
+    line(joinPaths(...[CHAIRS[3]!, CHAIRS[4]!].map(([x, y]) => circle(x, y, 56))), MINT, 9, 0.8)
   ]
 }
 
@@ -184,9 +184,9 @@ const plot: Template = {
     fill('M0 600H1000V1000H0Z', LIME),
     fill(polygon([330, 600], [670, 600], [1000, 1000], [0, 1000]), AMBER),
     line('M370 600L120 1000M435 600L370 1000M500 600V1000M565 600L630 1000M630 600L880 1000', ORANGE, 16),
-    fill(many(...[660, 730, 820, 930].flatMap((y, i) => [-1, 0, 1].map(k => circle(500 + k * (50 + i * 34), y, 10 + i * 4)))), FOREST),
+    fill(joinPaths(...[660, 730, 820, 930].flatMap((y, i) => [-1, 0, 1].map(k => circle(500 + k * (50 + i * 34), y, 10 + i * 4)))), FOREST),
     line('M0 560H1000M0 600H1000', SAND, 14),
-    fill(many(...Array.from({ length: 9 }, (_, i) => rect(20 + i * 118, 525, 22, 110, 6))), SAND),
+    fill(joinPaths(...Array.from({ length: 9 }, (_, i) => rect(20 + i * 118, 525, 22, 110, 6))), SAND),
     fill(rect(475, 430, 50, 210), ORANGE),
     inked(rect(170, 220, 660, 240, 18), SAND, INK, 12),
     ...creature('square', 880, 780, 70, MINT, 'awe', -1)
@@ -205,10 +205,10 @@ const finish: Template = {
     fill(rect(0, 580, 1000, 420), ORANGE),
     line('M0 690H1000M0 800H1000', SAND, 10),
     fill(rect(780, 580, 60, 420), PAPER),
-    fill(many(...Array.from({ length: 14 }, (_, i) => rect(780 + (i % 2) * 30, 580 + i * 30, 30, 30))), INK),
-    fill(many(rect(40, 240, 24, 400), rect(936, 240, 24, 400)), INK),
+    fill(joinPaths(...Array.from({ length: 14 }, (_, i) => rect(780 + (i % 2) * 30, 580 + i * 30, 30, 30))), INK),
+    fill(joinPaths(rect(40, 240, 24, 400), rect(936, 240, 24, 400)), INK),
     fill(rect(0, 250, 1000, 100), PAPER),
-    fill(many(...squares), INK),
+    fill(joinPaths(...squares), INK),
     line('M80 640h90M60 740h130M120 850h80M300 610h70M280 790h90', PAPER, 10, 0.7),
     ...creature('pentagon', 260, 590, 74, VIOLET, 'sad', 1),
     ...creature('square', 430, 800, 80, LEMON, 'awe', 1),
@@ -231,8 +231,8 @@ const stale: Template = {
     ...block(936, 420, 34, AMBER, ORANGE, RED),
     line('M0 600q60-30 120 0t120 0 120 0 120 0 120 0 120 0 120 0 120 0 120 0', PERIWINKLE, 10, 0.7),
     ...block(360, 560, 120, PERIWINKLE, PERIWINKLE, VIOLET),
-    inked(many(circle(300, 690, 22), circle(330, 704, 22)), PAPER, INK, 6),
-    fill(many(circle(306, 694, 10), circle(336, 708, 10)), INK),
+    inked(joinPaths(circle(300, 690, 22), circle(330, 704, 22)), PAPER, INK, 6),
+    fill(joinPaths(circle(306, 694, 10), circle(336, 708, 10)), INK),
     line('M290 750q24-22 50 8', INK, 9),
     fill('M0 790q80-44 160 0t160 0 160 0 160 0 160 0 200 0V1000H0Z', TEAL),
     line('M0 860q60-30 120 0t120 0 120 0 120 0 120 0 120 0 120 0 120 0 120 0', MINT, 8, 0.6)
@@ -250,7 +250,7 @@ const asleep: Template = {
     fill('M880 120a90 90 0 1 0 60 150a110 110 0 0 1-60-150Z', LEMON),
     inked(rect(130, 260, 740, 520, 34), SAND, INK, 14),
     fill('M137 360V294q0-27 27-27H836q27 0 27 27v66Z', INDIGO),
-    fill(many(circle(190, 314, 16), circle(242, 314, 16), circle(294, 314, 16)), ROSE),
+    fill(joinPaths(circle(190, 314, 16), circle(242, 314, 16), circle(294, 314, 16)), ROSE),
     inked(rect(350, 290, 470, 48, 24), PERIWINKLE, INK, 6),
     inked(rect(230, 440, 260, 150, 60), PAPER, INK, 8),
     ...creature('circle', 390, 540, 96, MINT, 'asleep'),
@@ -302,6 +302,6 @@ const bridge: Template = {
   ]
 }
 
-export const TEMPLATES: readonly Template[] = [midnight, fork, liar, quorum, plot, finish, stale, asleep, queue, bridge]
+export const TEMPLATES: readonly Template[] = [midnight, fork, byzantine, quorum, plot, finish, stale, asleep, queue, bridge]
 
 export const templateOf = (id: number): Template | null => TEMPLATES.find(template => template.id === id) ?? null

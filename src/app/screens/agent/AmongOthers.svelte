@@ -8,41 +8,41 @@
   const { session } = useApp()
   const text = agentText.life
   /** The number of recent actions listed, which keeps the card short. */
-  const TOLD_SHOWN = 6
+  const MAX_ACTIONS_SHOWN = 6
 
-  const life = $derived(session.live ? (session.node.agent?.social ?? null) : null)
-  const told = $derived(life === null ? [] : life.told.slice(-TOLD_SHOWN).reverse())
+  const social = $derived(session.live ? (session.node.agent?.social ?? null) : null)
+  const recentActions = $derived(social === null ? [] : social.told.slice(-MAX_ACTIONS_SHOWN).reverse())
 </script>
 
 <section class="card stack wide" aria-label={text.heading}>
   <h2>{text.heading}</h2>
-  {#if life === null}
+  {#if social === null}
     <p class="muted">{text.none}</p>
-  {:else if life.at === 0}
+  {:else if social.at === 0}
     <p class="muted">{text.waiting}</p>
   {:else}
     <dl>
-      <Field name={text.influence} value={text.influenceValue(life.influence, life.threshold)} />
-      <Field name={text.effect} value={text.effectValue(life.effectiveness.meme, life.effectiveness.social, life.effectiveness.relationship)} />
-      <Field name={text.now} value={text.nowValue(life.memeStrategy, life.asksOfAllies, life.gesturePause)} />
-      <Field name={text.counts} value={text.countsValue(life.counts.memes, life.counts.gestures, life.counts.adjustments)} />
+      <Field name={text.influence} value={text.influenceValue(social.influence, social.threshold)} />
+      <Field name={text.effect} value={text.effectValue(social.effectiveness.meme, social.effectiveness.social, social.effectiveness.relationship)} />
+      <Field name={text.now} value={text.nowValue(social.memeStrategy, social.asksOfAllies, social.gesturePause)} />
+      <Field name={text.counts} value={text.countsValue(social.counts.memes, social.counts.gestures, social.counts.adjustments)} />
     </dl>
     <p class="muted small">{text.effectNote}</p>
-    {#if told.length > 0}
-      <h3>{text.told}</h3>
+    {#if recentActions.length > 0}
+      <h3>{text.recent}</h3>
       <ol>
-        {#each told as { height, text: line }, i (`${height}/${line}/${i}`)}<li><a href={blockHref(height)}>#{height}</a> {line}</li>{/each}
+        {#each recentActions as { height, text: line }, i (`${height}/${line}/${i}`)}<li><a href={blockHref(height)}>#{height}</a> {line}</li>{/each}
       </ol>
     {/if}
     <details>
       <summary>{text.preferences}</summary>
-      {#if life.preferences.length === 0}
+      {#if social.preferences.length === 0}
         <p class="muted">{text.noPreferences}</p>
       {:else}
         <table>
           <thead><tr><th scope="col">{text.column.name}</th><th scope="col">{text.column.kind}</th><th scope="col">{text.column.opinions}</th></tr></thead>
           <tbody>
-            {#each life.preferences as { publicKey, name, personality, approvals, rejections } (publicKey)}
+            {#each social.preferences as { publicKey, name, personality, approvals, rejections } (publicKey)}
               <tr><td>{name}</td><td>{personality}</td><td>{text.opinions(approvals, rejections)}</td></tr>
             {/each}
           </tbody>

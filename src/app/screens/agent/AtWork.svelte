@@ -5,7 +5,7 @@
   import { percent } from '../../logic/format'
   import { blockHref } from '../../routes'
   import Field from '../../components/Field.svelte'
-  import Meter from './Meter.svelte'
+  import UsageMeter from './Meter.svelte'
 
   /**
    * Shows which agent program this node is running, with its metrics and its script's resource use.
@@ -47,19 +47,19 @@
         <h3>{text.script}: {script.state === 'running' ? text.scriptRunning : text.scriptStopped}</h3>
         <p class="muted small">
           {text.calls(script.decisions, script.failures)}{#if script.lastHeight !== null}, <a href={blockHref(script.lastHeight)}>#{script.lastHeight}</a>
-            {text.wall(script.wallMs)}{/if}
+            {text.elapsed(script.wallMs)}{/if}
         </p>
         {#if script.note !== ''}<p class="note">“{script.note}”</p>{/if}
-        <Meter name={text.fuel} milli={script.fuelMilli} value={percent(script.fuelMilli)} />
-        <Meter
+        <UsageMeter name={text.fuel} permille={script.fuelMilli} value={percent(script.fuelMilli)} />
+        <UsageMeter
           name={text.memory}
-          milli={Math.round((1000 * script.memoryBytes) / SCRIPT_MEMORY_BYTES)}
+          permille={Math.round((1000 * script.memoryBytes) / SCRIPT_MEMORY_BYTES)}
           value={text.memoryValue(script.memoryBytes, SCRIPT_MEMORY_BYTES)}
         />
         {#if script.spendLimit > 0}
-          <Meter
+          <UsageMeter
             name={text.spent}
-            milli={Math.round((1000 * script.spent) / script.spendLimit)}
+            permille={Math.round((1000 * script.spent) / script.spendLimit)}
             value={text.spentValue(String(script.spent / 1000), String(script.spendLimit / 1000))}
           />
         {/if}

@@ -10,11 +10,11 @@
   const { session } = useApp()
   const text = agentText.attempts
   /** The number of rows shown until the user expands the list. */
-  const SHOWN = 8
+  const COLLAPSED_ROWS = 8
 
-  let all = $state(false)
+  let showAll = $state(false)
   const attempts = $derived(session.live ? (session.node.agent?.attempts ?? []) : [])
-  const shown = $derived(all ? attempts : attempts.slice(0, SHOWN))
+  const shown = $derived(showAll ? attempts : attempts.slice(0, COLLAPSED_ROWS))
 </script>
 
 <section class="card stack wide" aria-label={text.heading}>
@@ -47,8 +47,8 @@
         </tr>
       {/each}
     </Table>
-    {#if attempts.length > SHOWN}<p>
-        <button class="button plain" type="button" onclick={() => (all = !all)}>{all ? text.fewer : text.more(attempts.length)}</button>
+    {#if attempts.length > COLLAPSED_ROWS}<p>
+        <button class="button plain" type="button" onclick={() => (showAll = !showAll)}>{showAll ? text.fewer : text.more(attempts.length)}</button>
       </p>{/if}
   {/if}
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { agentText } from '../../i18n/agent'
-  import type { Marked } from '../../state/workbench.svelte'
+  import type { EditorProblem } from '../../state/workbench.svelte'
 
   /**
    * A code editor with line numbers, syntax highlighting and error markers. It shows a plain text
@@ -19,11 +19,11 @@
     value: string
     language: 'toml' | 'javascript'
     label: string
-    problems?: readonly Marked[]
+    problems?: readonly EditorProblem[]
     readonly?: boolean
     goTo?: { line: number } | null
     onchange?: (text: string) => void
-    onsyntax?: (problems: Marked[]) => void
+    onsyntax?: (problems: EditorProblem[]) => void
   } = $props()
   const id = $props.id()
   let field = $state<HTMLTextAreaElement | null>(null)

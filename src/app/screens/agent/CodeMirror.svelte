@@ -8,7 +8,7 @@
   import { Compartment, EditorState, type Text } from '@codemirror/state'
   import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
   import { tags } from '@lezer/highlight'
-  import type { Marked } from '../../state/workbench.svelte'
+  import type { EditorProblem } from '../../state/workbench.svelte'
 
   /**
    * Wraps CodeMirror in a shadow root. There it uses adopted style sheets, which the content
@@ -30,7 +30,7 @@
     value: string
     language: 'toml' | 'javascript'
     label: string
-    problems: readonly Marked[]
+    problems: readonly EditorProblem[]
     readonly?: boolean
     /** The line to scroll to. Pass a new object for each request, even if the line is the same. */
     goTo?: { line: number } | null
@@ -42,20 +42,20 @@
     /** Formats the message for a syntax error on the given line. */
     syntaxText: (line: number) => string
     onchange: (text: string) => void
-    onsyntax?: (problems: Marked[]) => void
+    onsyntax?: (problems: EditorProblem[]) => void
   } = $props()
 
   /** The most syntax errors listed. Later errors are usually caused by the first one. */
-  const SYNTAX_PROBLEMS = 5
+  const MAX_SYNTAX_PROBLEMS = 5
 
-  const colours = HighlightStyle.define([
+  const highlightStyle = HighlightStyle.define([
     { tag: [tags.comment, tags.lineComment, tags.blockComment], color: 'var(--muted)', fontStyle: 'italic' },
     { tag: [tags.keyword, tags.bool, tags.null], color: 'var(--accent)', fontWeight: '600' },
     { tag: [tags.string, tags.special(tags.string)], color: 'var(--good)' },
     { tag: [tags.number], color: 'var(--warn)' },
     { tag: [tags.propertyName, tags.definition(tags.variableName)], color: 'var(--text)', fontWeight: '600' }
   ])
-  const look = EditorView.theme({
+  const theme = EditorView.theme({
     '&': { fontSize: '0.875rem', backgroundColor: 'var(--ground)', color: 'var(--text)', height: '100%' },
     '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', overflow: 'auto' },
     '.cm-content': { caretColor: 'var(--text)', padding: '0.75rem 0' },
@@ -67,17 +67,17 @@
     '.cm-tooltip': { backgroundColor: 'var(--card)', color: 'var(--text)', border: '1px solid var(--edge)', borderRadius: '6px' },
     '.cm-matchingBracket': { backgroundColor: 'var(--accent-soft)', outline: '1px solid var(--edge)' }
   })
-  const fixed = new Compartment()
+  const readOnlyCompartment = new Compartment()
 
   function lineAt(doc: Text, line: number | null) {
     return doc.line(Math.max(1, Math.min(line ?? 1, doc.lines)))
   }
 
-  function syntaxProblems(state: EditorState): Marked[] {
-    const found: Marked[] = []
+  function syntaxProblems(state: EditorState): EditorProblem[] {
+    const found: EditorProblem[] = []
     syntaxTree(state).iterate({
       enter: node => {
-        if (!node.type.isError || found.length >= SYNTAX_PROBLEMS) return
+        if (!node.type.isError || found.length >= MAX_SYNTAX_PROBLEMS) return
         const { number } = state.doc.lineAt(node.from)
         if (!found.some(({ line }) => line === number)) found.push({ line: number, severity: 'error', message: syntaxText(number) })
       }
@@ -105,10 +105,10 @@
             EditorView.lineWrapping,
             keymap.of([...defaultKeymap, ...historyKeymap]),
             language === 'toml' ? StreamLanguage.define(toml) : javascript(),
-            syntaxHighlighting(colours),
+            syntaxHighlighting(highlightStyle),
             syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
-            look,
-            fixed.of([EditorState.readOnly.of(readonly)]),
+            theme,
+            readOnlyCompartment.of([EditorState.readOnly.of(readonly)]),
             EditorView.contentAttributes.of({ 'aria-label': label, spellcheck: 'false', autocorrect: 'off', autocapitalize: 'off' }),
             EditorView.updateListener.of(update => {
               if (update.docChanged) onchange(update.state.doc.toString())
@@ -141,10 +141,10 @@
     if (view !== null && view.state.doc.toString() !== text) view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
   })
   $effect(() => {
-    const marks = problems
+    const currentProblems = problems
     if (view === null) return
     const { doc } = view.state
-    const diagnostics: Diagnostic[] = marks.map(({ line, severity, message }) => {
+    const diagnostics: Diagnostic[] = currentProblems.map(({ line, severity, message }) => {
       const { from, to } = lineAt(doc, line)
       return { from, to, severity, message }
     })

@@ -1,29 +1,29 @@
 <script lang="ts">
-  import { CONFIG_KEYS, pathOf, type ConfigKey, type Effect } from '../../../agent/config/schema'
+  import { CONFIG_KEYS, configKeyPath, type ConfigKey, type Effect } from '../../../agent/config/schema'
   import { agentText } from '../../i18n/agent'
   import type { Workbench } from '../../state/workbench.svelte'
   import FormField from './FormField.svelte'
 
   /** Shows every configuration key as a form control, grouped by the tables of the TOML file. */
-  let { work }: { work: Workbench } = $props()
+  let { workbench }: { workbench: Workbench } = $props()
   const tables = [...new Set(CONFIG_KEYS.map(({ table }) => table))]
   /**
    * Returns when changes to most of these keys take effect, so that the form can state it once per
    * group.
    */
-  function usualEffect(keys: readonly ConfigKey[]): Effect {
+  function mostCommonEffect(keys: readonly ConfigKey[]): Effect {
     const count = (effect: Effect) => keys.filter(key => key.effect === effect).length
-    return keys.reduce((usual, { effect }) => (count(effect) > count(usual) ? effect : usual), keys[0]!.effect)
+    return keys.reduce((groupEffect, { effect }) => (count(effect) > count(groupEffect) ? effect : groupEffect), keys[0]!.effect)
   }
   const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table)
 </script>
 
-{#if !work.sound}<p class="notice" role="status">{agentText.editor.broken}</p>{/if}
+{#if !workbench.isValid}<p class="notice" role="status">{agentText.editor.broken}</p>{/if}
 {#each tables as table (table)}
-  {@const usual = usualEffect(keysOf(table))}
-  <fieldset disabled={!work.sound}>
-    <legend>{agentText.group[table]} <span class="muted small">{agentText.effect[usual]}</span></legend>
-    {#each keysOf(table) as key (pathOf(key))}<FormField {work} {key} {usual} />{/each}
+  {@const groupEffect = mostCommonEffect(keysOf(table))}
+  <fieldset disabled={!workbench.isValid}>
+    <legend>{agentText.group[table]} <span class="muted small">{agentText.effect[groupEffect]}</span></legend>
+    {#each keysOf(table) as key (configKeyPath(key))}<FormField {workbench} {key} {groupEffect} />{/each}
   </fieldset>
 {/each}
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { pathOf, type ConfigKey, type Effect } from '../../../agent/config/schema'
-  import { capital } from '../../../agent/config/toml'
+  import { configKeyPath, type ConfigKey, type Effect } from '../../../agent/config/schema'
+  import { capitalise } from '../../../agent/config/toml'
   import { agentText } from '../../i18n/agent'
   import type { Workbench } from '../../state/workbench.svelte'
   import NumberInput from '../../components/NumberInput.svelte'
@@ -12,24 +12,24 @@
    * from `groupEffect`. Invalid input stays in the control with an error message and is not written
    * to the configuration.
    */
-  let { work, key, usual }: { work: Workbench; key: ConfigKey; usual: Effect } = $props()
+  let { workbench, key, groupEffect }: { workbench: Workbench; key: ConfigKey; groupEffect: Effect } = $props()
   const id = $props.id()
 
   const { kind } = $derived(key)
-  const value = $derived(key.get(work.config))
+  const value = $derived(key.get(workbench.config))
   let error = $state('')
   /** The text that the user typed if it was rejected, or null to show the configured value. */
-  let refused = $state<string | null>(null)
-  const shown = $derived(refused ?? textOf(value))
-  const described = $derived(`${id}-doc${error === '' ? '' : ` ${id}-error`}`)
+  let rejectedInput = $state<string | null>(null)
+  const displayedText = $derived(rejectedInput ?? textOf(value))
+  const describedBy = $derived(`${id}-doc${error === '' ? '' : ` ${id}-error`}`)
 
   function textOf(current: unknown): string {
     return kind.type === 'addresses' ? (current as string[]).join('\n') : String(current ?? '')
   }
 
   function set(next: unknown, typed: string | null = null) {
-    error = work.set(key, next) ?? ''
-    refused = error === '' ? null : typed
+    error = workbench.set(key, next) ?? ''
+    rejectedInput = error === '' ? null : typed
   }
 
   function toggle(option: string, on: boolean) {
@@ -44,33 +44,33 @@
     class="number"
     {rule}
     value={value as number}
-    aria-describedby={described}
-    onvalue={typed => (typed === null ? work.takeBack(key) : set(typed))}
+    aria-describedby={describedBy}
+    onvalue={typed => (typed === null ? workbench.revertEdit(key) : set(typed))}
   />
 {/snippet}
 
-<div class="field" onfocusin={() => work.begin()}>
+<div class="field" onfocusin={() => workbench.beginEdit()}>
   <div class="head">
     {#if kind.type === 'choices'}
-      <span id="{id}-label" class="name">{agentText.field[pathOf(key)]}</span>
+      <span id="{id}-label" class="name">{agentText.field[configKeyPath(key)]}</span>
     {:else}
-      <label class="name" for="{id}-input">{agentText.field[pathOf(key)]}</label>
+      <label class="name" for="{id}-input">{agentText.field[configKeyPath(key)]}</label>
     {/if}
-    {#if key.effect !== usual}<span class="muted small">{agentText.effect[key.effect]}</span>{/if}
+    {#if key.effect !== groupEffect}<span class="muted small">{agentText.effect[key.effect]}</span>{/if}
   </div>
 
   {#if kind.type === 'toggle'}
     <div class="check">
-      <input id="{id}-input" type="checkbox" checked={value as boolean} aria-describedby={described} onchange={event => set(event.currentTarget.checked)} />
+      <input id="{id}-input" type="checkbox" checked={value as boolean} aria-describedby={describedBy} onchange={event => set(event.currentTarget.checked)} />
       <span class="muted" aria-hidden="true">{agentText.toggle[value === true ? 'on' : 'off']}</span>
     </div>
   {:else if kind.type === 'text'}
     <input
       id="{id}-input"
-      value={shown}
+      value={displayedText}
       maxlength="64"
       autocomplete="off"
-      aria-describedby={described}
+      aria-describedby={describedBy}
       aria-invalid={error !== ''}
       oninput={({ currentTarget: { value: text } }) => set(text === '' ? null : text, text)}
     />
@@ -78,30 +78,30 @@
     <div class="check">
       <input
         type="range"
-        min={kind.least}
-        max={kind.most}
+        min={kind.min}
+        max={kind.max}
         step="10"
         value={value as number}
-        aria-label={agentText.field[pathOf(key)]}
+        aria-label={agentText.field[configKeyPath(key)]}
         oninput={event => set(Number(event.currentTarget.value))}
       />
       {@render number(SHARE)}
     </div>
   {:else if kind.type === 'milli' || kind.type === 'integer'}
     <div class="check">
-      {@render number({ places: kind.type === 'milli' ? SHARE.places : 0, least: BigInt(kind.least), most: BigInt(kind.most) })}
+      {@render number({ places: kind.type === 'milli' ? SHARE.places : 0, min: BigInt(kind.min), max: BigInt(kind.max) })}
       <span class="muted">{agentText.unit[kind.unit]}</span>
     </div>
   {:else if kind.type === 'choice'}
-    <select id="{id}-input" value={value as string} aria-describedby={described} onchange={event => set(event.currentTarget.value)}>
-      {#each kind.options as option (option)}<option value={option}>{capital(option)}</option>{/each}
+    <select id="{id}-input" value={value as string} aria-describedby={describedBy} onchange={event => set(event.currentTarget.value)}>
+      {#each kind.options as option (option)}<option value={option}>{capitalise(option)}</option>{/each}
     </select>
   {:else if kind.type === 'choices'}
-    <div class="actions" role="group" aria-labelledby="{id}-label" aria-describedby={described}>
+    <div class="actions" role="group" aria-labelledby="{id}-label" aria-describedby={describedBy}>
       {#each kind.options as option (option)}
         {@const on = (value as string[]).includes(option)}
         <label class={{ chip: true, on }}
-          ><input class="visually-hidden" type="checkbox" checked={on} onchange={event => toggle(option, event.currentTarget.checked)} />{capital(
+          ><input class="visually-hidden" type="checkbox" checked={on} onchange={event => toggle(option, event.currentTarget.checked)} />{capitalise(
             option
           )}</label
         >
@@ -112,10 +112,10 @@
       id="{id}-input"
       class="mono small"
       rows="2"
-      value={shown}
+      value={displayedText}
       placeholder={agentText.onePerLine}
       spellcheck="false"
-      aria-describedby={described}
+      aria-describedby={describedBy}
       onchange={({ currentTarget: { value: text } }) =>
         set(
           text
@@ -125,7 +125,7 @@
           text
         )}></textarea>
   {:else if kind.type === 'personality'}
-    <PersonalityField {work} {key} id="{id}-input" {described} onset={set} onerror={message => (error = message)} />
+    <PersonalityField {workbench} {key} id="{id}-input" {describedBy} onset={set} onerror={message => (error = message)} />
   {/if}
   <p id="{id}-doc" class="muted small">{key.doc}</p>
   {#if error !== ''}<p id="{id}-error" class="error small" role="alert">{error}</p>{/if}

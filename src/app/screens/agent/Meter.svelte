@@ -2,8 +2,8 @@
   import Bar from '../../components/Bar.svelte'
 
   /** Shows how much of a limited resource is used, as a bar and as text. */
-  let { name, milli, value }: { name: string; milli: number; value: string } = $props()
-  const used = $derived(Math.max(0, Math.min(1000, milli)))
+  let { name, permille, value }: { name: string; permille: number; value: string } = $props()
+  const used = $derived(Math.max(0, Math.min(1000, permille)))
 </script>
 
 <div class="meter">

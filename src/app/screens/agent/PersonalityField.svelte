@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ConfigKey } from '../../../agent/config/schema'
-  import { capital } from '../../../agent/config/toml'
+  import { capitalise } from '../../../agent/config/toml'
   import { PERSONALITY_TYPES, personalityOf, type Personality } from '../../../core/taste/personalities'
   import { agentText } from '../../i18n/agent'
   import NumberInput from '../../components/NumberInput.svelte'
@@ -12,62 +12,62 @@
    * agent's key, or custom weights.
    */
   let {
-    work,
+    workbench,
     key,
     id,
-    described,
+    describedBy,
     onset,
     onerror
   }: {
-    work: Workbench
+    workbench: Workbench
     key: ConfigKey
     id: string
-    described: string
+    describedBy: string
     onset: (next: Personality | null) => void
     onerror: (message: string) => void
   } = $props()
 
   const CUSTOM = 'custom'
   const WEIGHTS = ['technical', 'social', 'meme', 'extra'] as const
-  const value = $derived(key.get(work.config) as Personality | null)
+  const value = $derived(key.get(workbench.config) as Personality | null)
   /** Holds custom weights until they add up to 1 and can be written to the configuration. */
-  let unfinished = $state.raw<Personality | null>(null)
-  const vector = $derived(unfinished ?? (value?.type === CUSTOM ? value : null))
+  let incomplete = $state.raw<Personality | null>(null)
+  const customPersonality = $derived(incomplete ?? (value?.type === CUSTOM ? value : null))
 
   function choose(chosen: string) {
-    unfinished = null
+    incomplete = null
     if (chosen === CUSTOM) set({ ...(value ?? personalityOf('neutral')), type: CUSTOM })
     else set(PERSONALITY_TYPES.find(type => type === chosen) === undefined ? null : personalityOf(chosen as (typeof PERSONALITY_TYPES)[number]))
   }
 
   function set(next: Personality | null) {
-    const sum = next === null ? 1000 : WEIGHTS.reduce((all, side) => all + next.weights[side], 0)
-    unfinished = sum === 1000 ? null : next
+    const sum = next === null ? 1000 : WEIGHTS.reduce((all, field) => all + next.weights[field], 0)
+    incomplete = sum === 1000 ? null : next
     if (sum === 1000) return onset(next)
-    work.takeBack(key)
+    workbench.revertEdit(key)
     onerror(agentText.weightsSum(String(sum / 1000)))
   }
 
-  function change(side: (typeof WEIGHTS)[number] | 'threshold' | 'chaos', milli: number | null) {
-    if (milli === null) return work.takeBack(key)
-    if (vector === null) return
-    set(side === 'threshold' || side === 'chaos' ? { ...vector, [side]: milli } : { ...vector, weights: { ...vector.weights, [side]: milli } })
+  function change(field: (typeof WEIGHTS)[number] | 'threshold' | 'chaos', permille: number | null) {
+    if (permille === null) return workbench.revertEdit(key)
+    if (customPersonality === null) return
+    set(field === 'threshold' || field === 'chaos' ? { ...customPersonality, [field]: permille } : { ...customPersonality, weights: { ...customPersonality.weights, [field]: permille } })
   }
 </script>
 
-<select {id} value={vector === null ? (value?.type ?? '') : CUSTOM} aria-describedby={described} onchange={event => choose(event.currentTarget.value)}>
+<select {id} value={customPersonality === null ? (value?.type ?? '') : CUSTOM} aria-describedby={describedBy} onchange={event => choose(event.currentTarget.value)}>
   <option value="">{agentText.ofKey}</option>
-  {#each PERSONALITY_TYPES as type (type)}<option value={type}>{capital(type)}</option>{/each}
+  {#each PERSONALITY_TYPES as type (type)}<option value={type}>{capitalise(type)}</option>{/each}
   <option value={CUSTOM}>{agentText.custom}</option>
 </select>
-{#if vector !== null}
+{#if customPersonality !== null}
   <div class="vector">
-    {#each [...WEIGHTS, 'threshold' as const, 'chaos' as const] as side (side)}
+    {#each [...WEIGHTS, 'threshold' as const, 'chaos' as const] as field (field)}
       <label
-        ><span class="small muted">{agentText.weights[side]}</span><NumberInput
+        ><span class="small muted">{agentText.weights[field]}</span><NumberInput
           rule={SHARE}
-          value={side === 'threshold' || side === 'chaos' ? vector[side] : vector.weights[side]}
-          onvalue={milli => change(side, milli)}
+          value={field === 'threshold' || field === 'chaos' ? customPersonality[field] : customPersonality.weights[field]}
+          onvalue={permille => change(field, permille)}
         /></label
       >
     {/each}

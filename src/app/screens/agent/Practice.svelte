@@ -1,7 +1,7 @@
 <script lang="ts">
   import { agentText } from '../../i18n/agent'
   import { useApp } from '../../context'
-  import { PRACTICES, practiceFigures, type Practice } from '../../logic/practice'
+  import { PRACTICES, practiceStats, type Practice } from '../../logic/practice'
 
   /**
    * Shows four tips for running an agent, each with this node's current results and a pointer to
@@ -9,20 +9,20 @@
    */
   const { session } = useApp()
   const text = agentText.practice
-  const figures = $derived(session.live ? practiceFigures(session.node) : null)
+  const stats = $derived(session.live ? practiceStats(session.node) : null)
   const HREFS: Record<Practice, string> = { network: '#/miner', selection: '#/agent', memes: '#/memes', relations: '#/alliances' }
 
-  function standing(practice: Practice): string {
-    if (figures === null) return ''
+  function statusText(practice: Practice): string {
+    if (stats === null) return ''
     switch (practice) {
       case 'network':
-        return figures.network === null ? text.none : text.network(figures.network.peers, figures.network.lag, figures.network.ready)
+        return stats.network === null ? text.none : text.network(stats.network.peers, stats.network.lag, stats.network.ready)
       case 'selection':
-        return figures.selection === null ? text.none : text.selection(figures.selection.blocks, figures.selection.leftOut, figures.selection.fillMilli)
+        return stats.selection === null ? text.none : text.selection(stats.selection.blocks, stats.selection.leftOut, stats.selection.fillPermille)
       case 'memes':
-        return figures.memes === null ? text.none : text.memes(figures.memes.made, figures.memes.effect)
+        return stats.memes === null ? text.none : text.memes(stats.memes.made, stats.memes.effect)
       case 'relations':
-        return figures.relations === null ? text.none : text.relations(figures.relations.approvals, figures.relations.rejections, figures.relations.influence)
+        return stats.relations === null ? text.none : text.relations(stats.relations.approvals, stats.relations.rejections, stats.relations.influence)
     }
   }
 </script>
@@ -31,12 +31,12 @@
   <h2>{text.heading}</h2>
   <ul class="stack wide">
     {#each PRACTICES as practice (practice)}
-      {@const [name, tip, where] = text.tips[practice]}
+      {@const [name, tip, linkText] = text.tips[practice]}
       <li>
         <h3>{name}</h3>
         <p class="small">{tip}</p>
-        {#if figures !== null}<p class="now small">{standing(practice)}</p>{/if}
-        {#if practice !== 'selection'}<a class="small" href={HREFS[practice]}>{where}</a>{:else}<span class="muted small">{where}</span>{/if}
+        {#if stats !== null}<p class="now small">{statusText(practice)}</p>{/if}
+        {#if practice !== 'selection'}<a class="small" href={HREFS[practice]}>{linkText}</a>{:else}<span class="muted small">{linkText}</span>{/if}
       </li>
     {/each}
   </ul>

@@ -9,9 +9,9 @@
    * Compares the four presets with metrics measured in one simulated room. `npm run presets --
    * --write` regenerates the metrics, and a test checks them against the simulation.
    */
-  type Figures = (typeof measured.figures)[number]
+  type PresetMetrics = (typeof measured.figures)[number]
   const text = agentText.compare
-  const ROWS: readonly (readonly [string, (metrics: Figures) => string])[] = [
+  const ROWS: readonly (readonly [string, (metrics: PresetMetrics) => string])[] = [
     [text.made, ({ made }) => String(made)],
     [text.acceptance, ({ acceptance }) => percent(acceptance)],
     [text.liked, ({ liked }) => percent(liked)],
@@ -29,7 +29,7 @@
 <details class="card">
   <summary>{text.heading}</summary>
   <p class="muted small">{text.note(measured.finalHeight, measured.blockIntervalMs)}</p>
-  <Table label={text.heading} columns={[text.figure, ...columns.map(({ name }) => agentText.preset[name][0])]}>
+  <Table label={text.heading} columns={[text.metric, ...columns.map(({ name }) => agentText.preset[name][0])]}>
     {#each ROWS as [label, format] (label)}
       <tr>
         <th scope="row">{label}</th>

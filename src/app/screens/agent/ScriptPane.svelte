@@ -1,7 +1,7 @@
 <script lang="ts">
   import { EXAMPLES, type ExampleName } from '../../../agent/config/presets'
   import { agentText } from '../../i18n/agent'
-  import type { Marked, Workbench } from '../../state/workbench.svelte'
+  import type { EditorProblem, Workbench } from '../../state/workbench.svelte'
   import CodeEditor from './CodeEditor.svelte'
 
   /**
@@ -9,24 +9,24 @@
    * code editor and an API reference.
    */
   let {
-    work,
+    workbench,
     problems,
     goTo,
     onexample,
     onsyntax
   }: {
-    work: Workbench
-    problems: readonly Marked[]
+    workbench: Workbench
+    problems: readonly EditorProblem[]
     goTo: { line: number } | null
     onexample: (name: ExampleName) => void
-    onsyntax: (problems: Marked[]) => void
+    onsyntax: (problems: EditorProblem[]) => void
   } = $props()
   const text = agentText.editor
 </script>
 
 <div class="top">
   <label class="check"
-    ><input type="checkbox" checked={work.draft.scripted} onchange={event => work.change({ scripted: event.currentTarget.checked }, 'scripted')} />
+    ><input type="checkbox" checked={workbench.draft.scripted} onchange={event => workbench.change({ scripted: event.currentTarget.checked }, 'scripted')} />
     {text.scriptOn}</label
   >
   <div class="examples flow" role="group" aria-label={text.examples}>
@@ -34,15 +34,15 @@
     {#each EXAMPLES as name (name)}<button class="button" type="button" onclick={() => onexample(name)}>{agentText.example[name]}</button>{/each}
   </div>
 </div>
-{#if !work.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}
+{#if !workbench.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}
 <CodeEditor
-  value={work.draft.script}
+  value={workbench.draft.script}
   language="javascript"
   label={text.scriptLabel}
   {problems}
   {goTo}
   {onsyntax}
-  onchange={script => work.change({ script, scripted: work.draft.scripted || script.trim() !== '' }, 'script')}
+  onchange={script => workbench.change({ script, scripted: workbench.draft.scripted || script.trim() !== '' }, 'script')}
 />
 <details>
   <summary>{text.api}</summary>

@@ -2,7 +2,7 @@
   import type { AgentProgram } from '../../../agent/config/config'
   import { parseConfig } from '../../../agent/config/toml'
   import { agentText } from '../../i18n/agent'
-  import { unpack } from '../../logic/share'
+  import { unpackAgent } from '../../logic/share'
   import CodeEditor from './CodeEditor.svelte'
 
   /**
@@ -11,7 +11,7 @@
    */
   let { packed, ontake, ondiscard }: { packed: string; ontake: (program: AgentProgram) => void; ondiscard: () => void } = $props()
   const text = agentText.shared
-  const unpacked = $derived(unpack(packed))
+  const unpacked = $derived(unpackAgent(packed))
 </script>
 
 <section class="card stack wide" aria-label={text.heading}>

@@ -3,25 +3,25 @@
   import type { DisputableView } from '../../../bridge/conflicts'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import Dialog from '../../components/Dialog.svelte'
   import DisputeButton from '../../components/DisputeButton.svelte'
   import { conflictText } from '../../i18n/conflicts'
-  import Segments from '../../components/Segments.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
   import { shortHash } from '../../logic/format'
-  import Terms from './Terms.svelte'
+  import TermsSummary from './Terms.svelte'
 
   /** Lists offers and alliances grouped by status, with the actions available for each. */
   let { alliances, disputable }: { alliances: AllianceView[]; disputable: DisputableView[] } = $props()
   const { session, announcer } = useApp()
   const text = allianceText.lists
-  const ORDER = ['offered', 'active', 'broken', 'expired', 'lapsed'] as const
-  const ICON = { offered: '…', active: '⚭', broken: '✕', expired: '✓', lapsed: '–' } as const
+  const STATUS_ORDER = ['offered', 'active', 'broken', 'expired', 'lapsed'] as const
+  const STATUS_ICONS = { offered: '…', active: '⚭', broken: '✕', expired: '✓', lapsed: '–' } as const
 
   let filter = $state<'mine' | 'all'>('mine')
   let failure = $state('')
-  let breaking = $state.raw<AllianceView | null>(null)
+  let allianceToBreak = $state.raw<AllianceView | null>(null)
   /**
    * The keys of alliances for which an action was submitted but is not in a block yet. Their
    * buttons are hidden.
@@ -32,15 +32,15 @@
   const height = $derived(session.node.status?.height ?? 0)
   const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 1000)
   const shown = $derived(alliances.filter(alliance => filter === 'all' || alliance.mine))
-  const groups = $derived(ORDER.map(status => [status, shown.filter(alliance => alliance.status === status)] as const).filter(([, list]) => list.length > 0))
+  const groups = $derived(STATUS_ORDER.map(status => [status, shown.filter(alliance => alliance.status === status)] as const).filter(([, list]) => list.length > 0))
   const keyOf = (alliance: AllianceView) => `${alliance.id}/${alliance.status}/${alliance.signedByMe}`
-  const othersOf = (alliance: AllianceView) =>
+  const otherMemberNames = (alliance: AllianceView) =>
     allianceText.listed(
       alliance.members.filter(member => member.publicKey !== me).map(member => member.name),
       0
     )
 
-  async function act(kind: 'accept' | 'decline' | 'break', alliance: AllianceView) {
+  async function submitAction(kind: 'accept' | 'decline' | 'break', alliance: AllianceView) {
     failure = ''
     const result = await session.tab.submit({ kind: `${kind}-alliance`, alliance: alliance.id })
     if (!result.ok) {
@@ -48,14 +48,14 @@
       return
     }
     sent = new Set([...sent, keyOf(alliance)])
-    announcer.answer(text.sent[kind])
+    announcer.announceNow(text.sent[kind])
   }
 </script>
 
 <section class="card stack wide" aria-labelledby="alliances">
   <header class="flow apart">
     <h2 id="alliances">{text.heading}</h2>
-    <Segments
+    <SegmentedControl
       label={text.filter}
       options={[
         ['mine', text.filters.mine],
@@ -66,12 +66,12 @@
   </header>
   {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
   {#each groups as [status, list] (status)}
-    <h3 data-status={status}><span aria-hidden="true">{ICON[status]}</span> {text.status[status]} <span class="muted">{list.length}</span></h3>
+    <h3 data-status={status}><span aria-hidden="true">{STATUS_ICONS[status]}</span> {text.status[status]} <span class="muted">{list.length}</span></h3>
     <ul class="stack wide">
       {#each list as alliance (alliance.id)}
         <li data-alliance={alliance.id} data-status={status}>
           <p class="flow">
-            {#each alliance.members as member (member.publicKey)}<Agent publicKey={member.publicKey} name={member.name} mine={member.publicKey === me} />{/each}
+            {#each alliance.members as member (member.publicKey)}<AgentLabel publicKey={member.publicKey} name={member.name} mine={member.publicKey === me} />{/each}
           </p>
           <p class="small">
             {allianceText.propose.purposes[alliance.purpose]}{alliance.label === '' ? '' : `: ${alliance.label}`}
@@ -82,7 +82,7 @@
               {#if alliance.brokenBy !== null}· {text.brokenBy(session.node.names.get(alliance.brokenBy) ?? '?')}{/if}
             </span>
           </p>
-          <Terms terms={alliance.terms} />
+          <TermsSummary terms={alliance.terms} />
           {#if session.node.status?.room.pools === true && alliance.purpose === 'blockProduction' && alliance.terms.rewardShare > 0}
             <p class="small">{text.pool}</p>
           {/if}
@@ -93,12 +93,12 @@
           {#if alliance.mine && !sent.has(keyOf(alliance))}
             <p class="flow">
               {#if status === 'offered' && !alliance.signedByMe}
-                <button class="button primary" type="button" onclick={() => act('accept', alliance)} title={text.acceptWhy}>{text.accept}</button>
-                <button class="button" type="button" onclick={() => act('decline', alliance)}>{text.decline}</button>
+                <button class="button primary" type="button" onclick={() => submitAction('accept', alliance)} title={text.acceptWhy}>{text.accept}</button>
+                <button class="button" type="button" onclick={() => submitAction('decline', alliance)}>{text.decline}</button>
               {:else if status === 'offered'}
-                <button class="button" type="button" onclick={() => act('decline', alliance)}>{text.withdraw}</button>
+                <button class="button" type="button" onclick={() => submitAction('decline', alliance)}>{text.withdraw}</button>
               {:else if status === 'active'}
-                <button class="button danger" type="button" onclick={() => (breaking = alliance)}>{text.break}</button>
+                <button class="button danger" type="button" onclick={() => (allianceToBreak = alliance)}>{text.break}</button>
               {/if}
             </p>
           {/if}
@@ -110,20 +110,20 @@
   {/each}
 </section>
 
-{#if breaking}
-  {@const alliance = breaking}
-  <Dialog title={text.breakTitle} onclose={() => (breaking = null)}>
-    <p>{text.breakWhy(alliance.terms.breakPenalty, othersOf(alliance))}</p>
+{#if allianceToBreak}
+  {@const alliance = allianceToBreak}
+  <Dialog title={text.breakTitle} onclose={() => (allianceToBreak = null)}>
+    <p>{text.breakWhy(alliance.terms.breakPenalty, otherMemberNames(alliance))}</p>
     <p class="flow">
       <button
         class="button danger"
         type="button"
         onclick={() => {
-          void act('break', alliance)
-          breaking = null
+          void submitAction('break', alliance)
+          allianceToBreak = null
         }}>{text.breakDo}</button
       >
-      <button class="button" type="button" onclick={() => (breaking = null)}>{text.keep}</button>
+      <button class="button" type="button" onclick={() => (allianceToBreak = null)}>{text.keep}</button>
     </p>
   </Dialog>
 {/if}

@@ -2,7 +2,7 @@
   import type { ConflictChoice, ConflictView } from '../../../bridge/conflicts'
   import { conflictText } from '../../i18n/conflicts'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import Table from '../../components/Table.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
   import { shortHash } from '../../logic/format'
@@ -25,7 +25,7 @@
   let sent = $state(false)
   let failure = $state('')
 
-  async function judge(event: SubmitEvent) {
+  async function submitOpinion(event: SubmitEvent) {
     event.preventDefault()
     if (chosen === null) return
     failure = ''
@@ -35,7 +35,7 @@
       return
     }
     sent = true
-    announcer.answer(text.sent)
+    announcer.announceNow(text.sent)
   }
 </script>
 
@@ -44,12 +44,12 @@
   <dl>
     <div>
       <dt>{text.about}</dt>
-      <dd><Agent publicKey={conflict.subject.publicKey} name={conflict.subject.name} mine={conflict.subject.publicKey === me} /></dd>
+      <dd><AgentLabel publicKey={conflict.subject.publicKey} name={conflict.subject.name} mine={conflict.subject.publicKey === me} /></dd>
     </div>
     <div>
       <dt>{text.openedBy}</dt>
       <dd>
-        <Agent publicKey={conflict.openedBy.publicKey} name={conflict.openedBy.name} mine={conflict.openedBy.publicKey === me} />
+        <AgentLabel publicKey={conflict.openedBy.publicKey} name={conflict.openedBy.name} mine={conflict.openedBy.publicKey === me} />
       </dd>
     </div>
     <div>
@@ -90,7 +90,7 @@
     <Table label={text.opinionsOf} columns={Object.values(text.column)}>
       {#each conflict.opinions as opinion (opinion.publicKey)}
         <tr>
-          <td><Agent publicKey={opinion.publicKey} name={opinion.name} mine={opinion.publicKey === me} /></td>
+          <td><AgentLabel publicKey={opinion.publicKey} name={opinion.name} mine={opinion.publicKey === me} /></td>
           <td>{text.choices[conflict.kind][opinion.choice]}</td>
           <td
             >{text.weight(opinion.weight, opinion.uncapped)}{#if opinion.weight !== null && conflict.strategy !== 'majority'}<ProofLink
@@ -106,9 +106,9 @@
   {/if}
 
   {#if conflict.mayJudge === 'yes' && !sent}
-    <form class="stack" onsubmit={judge}>
+    <form class="stack" onsubmit={submitOpinion}>
       <fieldset class="stack">
-        <legend>{text.judge}</legend>
+        <legend>{text.opinionPrompt}</legend>
         {#each CHOICES as choice (choice)}
           <label class="choice">
             <input type="radio" name={id} value={choice} bind:group={chosen} />
@@ -117,8 +117,8 @@
         {/each}
       </fieldset>
       {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-      <p class="actions"><button class="button primary" type="submit" disabled={chosen === null}>{text.say}</button></p>
-      <p class="small muted">{text.judgeNote}</p>
+      <p class="actions"><button class="button primary" type="submit" disabled={chosen === null}>{text.submitOpinion}</button></p>
+      <p class="small muted">{text.opinionNote}</p>
     </form>
   {:else if !conflict.decided}
     <p class="small muted">{conflict.mayJudge === 'yes' ? text.sent : text.may[conflict.mayJudge]}</p>

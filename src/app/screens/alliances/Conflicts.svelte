@@ -9,11 +9,11 @@
   /** Lists the open and decided disputes, and the contradictions that could still be disputed. */
   let { conflicts, disputable }: { conflicts: ConflictView[]; disputable: DisputableView[] } = $props()
   const text = conflictText
-  let bringing = $state(false)
+  let isEvidenceDialogOpen = $state(false)
   const open = $derived(conflicts.filter(({ decided }) => !decided))
   const decided = $derived(conflicts.filter(conflict => conflict.decided))
   const keyOf = (fact: DisputableView) => `${fact.first.id}/${fact.second.id}/${fact.subject.publicKey}`
-  const sentenceOf = (fact: DisputableView) =>
+  const describeFact = (fact: DisputableView) =>
     fact.kind === 'clash'
       ? text.disputableClash(fact.subject.name, fact.first.label ?? shortHash(fact.first.id), fact.second.label ?? shortHash(fact.second.id))
       : text.disputableDivergent(fact.subject.name, fact.height)
@@ -26,7 +26,7 @@
     <h3>{text.disputable} <span class="muted">{disputable.length}</span></h3>
     <p class="small muted">{text.disputableNote}</p>
     <ul class="stack">
-      {#each disputable as fact (keyOf(fact))}<li class="fact flow apart"><span>{sentenceOf(fact)}</span> <DisputeButton {fact} /></li>{/each}
+      {#each disputable as fact (keyOf(fact))}<li class="fact flow apart"><span>{describeFact(fact)}</span> <DisputeButton {fact} /></li>{/each}
     </ul>
   {/if}
   {#if open.length > 0}
@@ -46,9 +46,9 @@
     <summary>{text.never}</summary>
     <p class="sentence">{text.neverText}</p>
   </details>
-  <p class="actions"><button class="button" type="button" aria-haspopup="dialog" onclick={() => (bringing = true)}>{text.other}</button></p>
+  <p class="actions"><button class="button" type="button" aria-haspopup="dialog" onclick={() => (isEvidenceDialogOpen = true)}>{text.other}</button></p>
 </section>
-{#if bringing}<EvidenceDialog onclose={() => (bringing = false)} />{/if}
+{#if isEvidenceDialogOpen}<EvidenceDialog onclose={() => (isEvidenceDialogOpen = false)} />{/if}
 
 <style>
   .fact span {

@@ -3,7 +3,7 @@
   import { allianceText } from '../../i18n/alliances'
   import { proofLinkText } from '../../i18n/proofLink'
   import ProofLink from '../../components/ProofLink.svelte'
-  import Mark from '../../components/Mark.svelte'
+  import Avatar from '../../components/Mark.svelte'
   import { blockHref } from '../../routes'
 
   /** Lists the notable social events (dramas) that the chain records automatically. */
@@ -22,7 +22,7 @@
         <li>
           <span class="level" aria-hidden="true" style:--level={event.level}></span>
           <span class="glyphs"
-            >{#each event.participants.slice(0, 3) as key (key)}<Mark publicKey={key} />{/each}</span
+            >{#each event.participants.slice(0, 3) as key (key)}<Avatar publicKey={key} />{/each}</span
           >
           <span>{event.text} <span class="visually-hidden">{text.level(event.level)}</span></span>
           <a class="small" href={blockHref(event.height)}>{text.block(event.height)}</a>

@@ -2,7 +2,7 @@
   import { conflictText } from '../../i18n/conflicts'
   import { useApp } from '../../context'
   import Dialog from '../../components/Dialog.svelte'
-  import Segments from '../../components/Segments.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
 
   /**
    * A dialog for opening a dispute with evidence obtained outside the chain: two conflicting
@@ -25,14 +25,14 @@
       failure = result.message
       return
     }
-    announcer.answer(text.brought)
+    announcer.announceNow(text.brought)
     onclose()
   }
 </script>
 
 <Dialog title={text.otherTitle} {onclose}>
   <form class="stack wide" onsubmit={send}>
-    <Segments
+    <SegmentedControl
       label={text.otherKind}
       options={[
         ['divergent', text.otherKinds.divergent],

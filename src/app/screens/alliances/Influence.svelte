@@ -2,7 +2,7 @@
   import type { InfluenceView } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import Table from '../../components/Table.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
 
@@ -12,10 +12,10 @@
   const text = allianceText.influence
 
   /** The most agents listed, which is enough for a class of thirty. */
-  const ROWS_SHOWN = 30
+  const MAX_ROWS = 30
   const me = $derived(session.view.me?.publicKey)
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
-  const rows = $derived(influence.toSorted((a, b) => Number(b.publicKey === me) - Number(a.publicKey === me) || b.influence - a.influence).slice(0, ROWS_SHOWN))
+  const rows = $derived(influence.toSorted((a, b) => Number(b.publicKey === me) - Number(a.publicKey === me) || b.influence - a.influence).slice(0, MAX_ROWS))
 </script>
 
 <section class="card stack" aria-labelledby="influence">
@@ -25,7 +25,7 @@
     {#each rows as row (row.publicKey)}
       {@const name = nameOf(row.publicKey)}
       <tr>
-        <td><Agent publicKey={row.publicKey} {name} mine={row.publicKey === me} /></td>
+        <td><AgentLabel publicKey={row.publicKey} {name} mine={row.publicKey === me} /></td>
         <td class="sum"
           ><span class="bar" style:--filled="{row.influence / 10}%"></span>
           {row.influence}<ProofLink subject={`agent/${row.publicKey}`} what={text.proofOf(name)} /></td

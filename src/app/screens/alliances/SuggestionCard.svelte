@@ -2,9 +2,9 @@
   import type { AllySuggestion } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import Bar from '../../components/Bar.svelte'
-  import Terms from './Terms.svelte'
+  import TermsSummary from './Terms.svelte'
 
   /** Shows a suggested ally with the reasons and the suggested terms. One tap sends the offer. */
   let { suggestion, onchange }: { suggestion: AllySuggestion; onchange: () => void } = $props()
@@ -19,13 +19,13 @@
     const { publicKey, name, terms } = suggestion
     const result = await session.tab.submit({ kind: 'propose-alliance', members: [publicKey], purpose: 'blockProduction', label: '', terms })
     busy = false
-    if (result.ok) announcer.answer(text.propose.sent(name))
+    if (result.ok) announcer.announceNow(text.propose.sent(name))
     else failure = result.message
   }
 </script>
 
 <li class="card stack">
-  <p class="head"><Agent publicKey={suggestion.publicKey} name={suggestion.name} /><span class="small muted">{suggestion.personality}</span></p>
+  <p class="head"><AgentLabel publicKey={suggestion.publicKey} name={suggestion.name} /><span class="small muted">{suggestion.personality}</span></p>
   <dl>
     {#each [[text.suggestions.compatibility, suggestion.compatibility], [text.suggestions.influence, suggestion.influence]] as const as [name, value] (name)}
       <div>
@@ -37,7 +37,7 @@
   <ul>
     {#each suggestion.reasons as reason (reason)}<li>{reason}</li>{/each}
   </ul>
-  <Terms terms={suggestion.terms} />
+  <TermsSummary terms={suggestion.terms} />
   {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
     <button class="button primary" type="button" onclick={propose} disabled={busy}>{text.suggestions.propose(suggestion.name)}</button>

@@ -2,9 +2,9 @@
   import type { TrustView } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
-  import Mark from '../../components/Mark.svelte'
-  import Segments from '../../components/Segments.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
+  import Avatar from '../../components/Mark.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
   import Table from '../../components/Table.svelte'
 
   /** Shows the trust between agents, either as lines across a ring or as a table. */
@@ -16,8 +16,8 @@
    * The most agents on the ring. With more, their names would overlap, so the others appear only in
    * the table.
    */
-  const RING_AGENTS = 16
-  const ROWS_SHOWN = 100
+  const MAX_RING_AGENTS = 16
+  const MAX_ROWS = 100
   let shape = $state<'ring' | 'table'>('ring')
   let size = $state(0)
 
@@ -28,9 +28,9 @@
     for (const { from, to, trust: value } of trust) for (const key of [from, to]) sums.set(key, (sums.get(key) ?? 0) + Math.abs(value))
     return sums
   })
-  const all = $derived([...weights.keys()].sort((a, b) => Number(b === me) - Number(a === me) || weights.get(b)! - weights.get(a)!))
-  const onRing = $derived(all.slice(0, RING_AGENTS))
-  const places = $derived(
+  const sortedKeys = $derived([...weights.keys()].sort((a, b) => Number(b === me) - Number(a === me) || weights.get(b)! - weights.get(a)!))
+  const onRing = $derived(sortedKeys.slice(0, MAX_RING_AGENTS))
+  const positions = $derived(
     new Map(
       onRing.map((key, i) => {
         const angle = (2 * Math.PI * i) / onRing.length - Math.PI / 2
@@ -38,7 +38,7 @@
       })
     )
   )
-  const rows = $derived([...trust].sort((a, b) => Math.abs(b.trust) - Math.abs(a.trust)).slice(0, ROWS_SHOWN))
+  const rows = $derived([...trust].sort((a, b) => Math.abs(b.trust) - Math.abs(a.trust)).slice(0, MAX_ROWS))
 
   function paint(canvas: HTMLCanvasElement) {
     const ratio = globalThis.devicePixelRatio || 1
@@ -49,7 +49,7 @@
     const style = getComputedStyle(canvas)
     const [good, bad] = [style.getPropertyValue('accent-color'), style.getPropertyValue('color')]
     for (const { from, to, trust: value } of trust) {
-      const [a, b] = [places.get(from), places.get(to)]
+      const [a, b] = [positions.get(from), positions.get(to)]
       if (!a || !b || value === 0) continue
       context.strokeStyle = value > 0 ? good : bad
       context.setLineDash(value > 0 ? [] : [6 * ratio, 5 * ratio])
@@ -68,7 +68,7 @@
 <section class="card stack wide" aria-labelledby="trust">
   <header class="flow apart">
     <h2 id="trust">{text.heading}</h2>
-    {#if trust.length > 0}<Segments
+    {#if trust.length > 0}<SegmentedControl
         label={text.view}
         options={[
           ['ring', text.ring],
@@ -83,19 +83,19 @@
     <div class="ring" bind:clientWidth={size}>
       {#if size > 0}<canvas {@attach paint} aria-hidden="true"></canvas>{/if}
       {#each onRing as key (key)}
-        {@const place = places.get(key)!}
-        <span class="node" class:mine={key === me} style:left="{place.x * 100}%" style:top="{place.y * 100}%"
-          ><Mark publicKey={key} size="22px" /><span>{nameOf(key)}</span></span
+        {@const position = positions.get(key)!}
+        <span class="node" class:mine={key === me} style:left="{position.x * 100}%" style:top="{position.y * 100}%"
+          ><Avatar publicKey={key} size="22px" /><span>{nameOf(key)}</span></span
         >
       {/each}
     </div>
-    <p class="small muted">{text.legend} {all.length > onRing.length ? text.more(all.length - onRing.length) : ''}</p>
+    <p class="small muted">{text.legend} {sortedKeys.length > onRing.length ? text.more(sortedKeys.length - onRing.length) : ''}</p>
   {:else}
     <Table label={text.table} columns={[text.column.from, text.column.to, text.column.trust]}>
       {#each rows as row (`${row.from}${row.to}`)}
         <tr
-          ><td><Agent publicKey={row.from} name={nameOf(row.from)} mine={row.from === me} /></td><td
-            ><Agent publicKey={row.to} name={nameOf(row.to)} mine={row.to === me} /></td
+          ><td><AgentLabel publicKey={row.from} name={nameOf(row.from)} mine={row.from === me} /></td><td
+            ><AgentLabel publicKey={row.to} name={nameOf(row.to)} mine={row.to === me} /></td
           ><td class={{ bad: row.trust < 0 }}>{row.trust}</td></tr
         >
       {/each}

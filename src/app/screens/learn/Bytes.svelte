@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { CatalogueEntry } from '../../../bridge/catalogue'
   import { learnText } from '../../i18n/learn'
-  import { shownSpans, type Reading } from '../../logic/spans'
-  import Sideways from '../../components/Sideways.svelte'
+  import { decodeSpans, type SpanValue } from '../../logic/spans'
+  import HorizontalScroll from '../../components/Sideways.svelte'
 
   /**
    * Shows an encoded value field by field. The hex dump is a visual aid, and the table below it has
@@ -10,15 +10,15 @@
    */
   let { example }: { example: NonNullable<CatalogueEntry['example']> } = $props()
   const text = learnText.catalogue
-  const spans = $derived(shownSpans(example.spans))
-  let pointed = $state<number | null>(null)
+  const spans = $derived(decodeSpans(example.spans))
+  let hoveredSpan = $state<number | null>(null)
 
-  function point(event: PointerEvent) {
+  function onPointerOver(event: PointerEvent) {
     const at = (event.target as HTMLElement).closest<HTMLElement>('[data-span]')?.dataset.span
-    pointed = at === undefined ? null : Number(at)
+    hoveredSpan = at === undefined ? null : Number(at)
   }
 
-  function says(reading: Reading): string {
+  function valueText(reading: SpanValue): string {
     if (reading.kind === 'offset') return text.offset(reading.at)
     if (reading.kind === 'empty') return text.empty
     if (reading.kind === 'bytes') return ''
@@ -29,14 +29,14 @@
 <p class="muted small">{text.exampleSize(example.size)}</p>
 <!-- Hovering is only a shortcut, because the table has the same information. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
-<div class="stack wide" onpointerover={point} onpointerleave={() => (pointed = null)}>
+<div class="stack wide" onpointerover={onPointerOver} onpointerleave={() => (hoveredSpan = null)}>
   <code class="block" aria-hidden="true"
-    >{#each spans as { bytes, size, path }, i (i)}{#if size > 0}<span class={{ odd: i % 2 === 1, on: pointed === i }} data-span={i} title={path}
+    >{#each spans as { bytes, size, path }, i (i)}{#if size > 0}<span class={{ odd: i % 2 === 1, on: hoveredSpan === i }} data-span={i} title={path}
           >{bytes.join(' ')}{size > bytes.length ? ' …' : ''}</span
         >
       {/if}{/each}{#if example.left > 0}…{/if}</code
   >
-  <Sideways label={text.example}>
+  <HorizontalScroll label={text.example}>
     <table>
       <thead>
         <tr
@@ -46,10 +46,10 @@
       </thead>
       <tbody>
         {#each spans as { path, at, size, bytes, reading }, i (i)}
-          <tr class={{ on: pointed === i }} data-span={i}>
+          <tr class={{ on: hoveredSpan === i }} data-span={i}>
             <td>{at}</td>
             <th scope="row"><code>{path}</code></th>
-            <td class="says">{says(reading)}</td>
+            <td class="says">{valueText(reading)}</td>
             <td class="bytes"
               ><code>{bytes.join('')}</code>{#if size > bytes.length}<span class="muted small">{text.longer(size - bytes.length)}</span>{/if}</td
             >
@@ -57,7 +57,7 @@
         {/each}
       </tbody>
     </table>
-  </Sideways>
+  </HorizontalScroll>
   {#if example.left > 0}<p class="muted small">{text.more(example.left)}</p>{/if}
 </div>
 

@@ -4,7 +4,7 @@
   import { familyText } from '../../logic/families'
   import { roomNumbers } from '../../logic/roomNumbers'
   import BlockStrip from '../../components/BlockStrip.svelte'
-  import Failures from './Failures.svelte'
+  import FlawedRuleDemos from './Failures.svelte'
 
   /**
    * The Learn screen's chapters on agents, roles, the life of a block, security and economics, with
@@ -32,7 +32,7 @@
     {/each}
   </ol>
 </nav>
-{#each CHAPTERS as { id, heading, text, steps, figures, links } (id)}
+{#each CHAPTERS as { id, heading, text, steps, stats, links } (id)}
   <section class="card chapter" id="learn-{id}" aria-labelledby="learn-{id}-heading">
     <div class="words stack wide">
       <h2 id="learn-{id}-heading">{heading}</h2>
@@ -45,10 +45,10 @@
       {/if}
     </div>
     <div class="side stack">
-      {#if room !== null && figures !== undefined}
-        <h3 class="muted small">{learnText.figures}</h3>
+      {#if room !== null && stats !== undefined}
+        <h3 class="muted small">{learnText.stats}</h3>
         <dl class="stack">
-          {#each figures(room) as [name, value] (name)}
+          {#each stats(room) as [name, value] (name)}
             <div>
               <dt class="muted small">{name}</dt>
               <dd>{value}</dd>
@@ -62,7 +62,7 @@
       </p>
     </div>
     {#if id === 'flow'}<div class="whole"><BlockStrip {view} outlineMine={session.live} /></div>{/if}
-    {#if id === 'security'}<div class="whole"><Failures /></div>{/if}
+    {#if id === 'security'}<div class="whole"><FlawedRuleDemos /></div>{/if}
   </section>
 {/each}
 

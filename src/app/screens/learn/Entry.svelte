@@ -2,7 +2,7 @@
   import type { CatalogueEntry } from '../../../bridge/catalogue'
   import { learnText } from '../../i18n/learn'
   import { messageHref } from '../../logic/learnLinks'
-  import Bytes from './Bytes.svelte'
+  import EncodedExample from './Bytes.svelte'
   import Table from '../../components/Table.svelte'
 
   /**
@@ -59,7 +59,7 @@
 {#if entry.example !== null}
   <section class="card stack wide">
     <h2>{text.example}</h2>
-    <Bytes example={entry.example} />
+    <EncodedExample example={entry.example} />
   </section>
 {/if}
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AsWrittenReport } from '../../../bridge/api'
-  import { askOnce } from '../../../bridge/client'
+  import type { FlawedRuleReport } from '../../../bridge/api'
+  import { callOnce } from '../../../bridge/client'
   import { FAILURES, learnText } from '../../i18n/learn'
   import { useApp } from '../../context'
   import Table from '../../components/Table.svelte'
@@ -13,20 +13,20 @@
   const text = learnText.failures
   let running = $state<string | null>(null)
   let problem = $state('')
-  let report = $state.raw<AsWrittenReport | null>(null)
+  let report = $state.raw<FlawedRuleReport | null>(null)
 
-  async function play(id: string) {
+  async function simulate(id: string) {
     running = id
     problem = ''
     report = null
-    const result = await askOnce(session.backend.openSim(), api => api.asWritten({ asWritten: id }))
+    const result = await callOnce(session.backend.openSim(), api => api.asWritten({ asWritten: id }))
     running = null
     if (!result.ok) {
       problem = result.message
       return
     }
-    report = result.value as AsWrittenReport
-    announcer.answer(text.outcome(report.failed.written, report.failed.sound))
+    report = result.value as FlawedRuleReport
+    announcer.announceNow(text.outcome(report.failed.written, report.failed.sound))
   }
 </script>
 
@@ -37,7 +37,7 @@
     {#each FAILURES as [id, what] (id)}
       <li>
         <span>{what}</span>
-        <button class="button" type="button" disabled={running !== null} aria-label="{text.run}: {what}" onclick={() => play(id)}
+        <button class="button" type="button" disabled={running !== null} aria-label="{text.run}: {what}" onclick={() => simulate(id)}
           >{running === id ? text.running : text.run}</button
         >
       </li>
@@ -49,7 +49,7 @@
       <p><strong>{text.outcome(report.failed.written, report.failed.sound)}</strong> {report.seen}</p>
       <p class="small"><span class="muted">{text.rule}:</span> {report.seedRule}</p>
       <p class="small"><span class="muted">{text.instead}:</span> {report.soundRule}</p>
-      <Table label={report.id} columns={[text.figure, text.written, text.sound]}>
+      <Table label={report.id} columns={[text.metric, text.written, text.sound]}>
         {#each report.figures as { label, written, sound } (label)}
           <tr><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr>
         {/each}

@@ -3,19 +3,19 @@
   import { learnText } from '../../i18n/learn'
   import { MESSAGES_HREF, messageHref } from '../../logic/learnLinks'
   import catalogue from './catalogue.json'
-  import Entry from './Entry.svelte'
+  import CatalogueEntryDetail from './Entry.svelte'
 
   /** Shows the catalogue of all encoded types as a searchable list, or shows one of its entries. */
   let { entry }: { entry: string | null } = $props()
   const text = learnText.catalogue
   const { protocol, entries } = catalogue as Catalogue
 
-  let wanted = $state('')
+  let query = $state('')
   const chosen = $derived(entries.find(({ name }) => name === entry) ?? null)
   const found = $derived.by(() => {
-    const needle = wanted.trim().toLowerCase()
-    const has = (word: string) => word.toLowerCase().includes(needle)
-    return entries.filter(({ name, rules, fields }) => has(name) || rules.some(has) || fields.some(field => has(field.name)))
+    const needle = query.trim().toLowerCase()
+    const matches = (word: string) => word.toLowerCase().includes(needle)
+    return entries.filter(({ name, rules, fields }) => matches(name) || rules.some(matches) || fields.some(field => matches(field.name)))
   })
 </script>
 
@@ -24,13 +24,13 @@
   {#if chosen === null}
     <p role="alert">{text.unknown(entry)}</p>
   {:else}
-    {#key chosen.name}<Entry entry={chosen} />{/key}
+    {#key chosen.name}<CatalogueEntryDetail entry={chosen} />{/key}
   {/if}
 {:else}
   <p class="lead">{text.intro(entries.length, protocol)}</p>
   <label class="find">
     <span>{text.find}</span>
-    <input type="search" placeholder={text.findHint} bind:value={wanted} />
+    <input type="search" placeholder={text.findHint} bind:value={query} />
   </label>
   {#if found.length === 0}<p role="status">{text.none}</p>{/if}
   {#each CATALOGUE_GROUPS as group (group)}

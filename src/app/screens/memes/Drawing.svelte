@@ -3,7 +3,7 @@
 
   /** Renders a template or a sticker as a small SVG. */
   let { shapes, units, tint = 0 }: { shapes: readonly Shape[]; units: number; tint?: number } = $props()
-  const ink = (of: Shape['fill']) => (of === undefined ? 'none' : colourOf(of === 'tint' ? tint : of))
+  const ink = (paint: Shape['fill']) => (paint === undefined ? 'none' : colourOf(paint === 'tint' ? tint : paint))
 </script>
 
 <svg viewBox="0 0 {units} {units}" aria-hidden="true" stroke-linecap="round" stroke-linejoin="round"

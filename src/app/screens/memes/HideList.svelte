@@ -2,24 +2,24 @@
   import { memeText } from '../../i18n/memes'
   import { useApp } from '../../context'
   import CopyButton from '../../components/CopyButton.svelte'
-  import type { Hidden } from '../../memes/hidden.svelte'
+  import type { HiddenMemes } from '../../memes/hidden.svelte'
 
   /**
    * Lets the user export the list of hidden memes or import another user's list. Hiding affects
    * only what is displayed, and not the chain.
    */
-  let { hidden }: { hidden: Hidden } = $props()
+  let { hidden }: { hidden: HiddenMemes } = $props()
   const { announcer } = useApp()
   const text = memeText.gallery.hideList
   let pasted = $state('')
-  let answer = $state('')
+  let statusMessage = $state('')
 
-  function take() {
-    const taken = hidden.take(pasted.trim())
-    answer = taken.ok ? text.taken(taken.value) : taken.message
-    if (!taken.ok) return
+  function importList() {
+    const result = hidden.importList(pasted.trim())
+    statusMessage = result.ok ? text.taken(result.value) : result.message
+    if (!result.ok) return
     pasted = ''
-    announcer.answer(answer)
+    announcer.announceNow(statusMessage)
   }
 </script>
 
@@ -32,14 +32,14 @@
       class="stack"
       onsubmit={event => {
         event.preventDefault()
-        take()
+        importList()
       }}
     >
       <label for="hide-list">{text.paste}</label>
       <textarea id="hide-list" rows="2" spellcheck="false" bind:value={pasted}></textarea>
       <button class="button" type="submit" disabled={pasted.trim() === ''}>{text.take}</button>
     </form>
-    {#if answer !== ''}<p role="status">{answer}</p>{/if}
+    {#if statusMessage !== ''}<p role="status">{statusMessage}</p>{/if}
   </div>
 </details>
 

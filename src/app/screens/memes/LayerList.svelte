@@ -3,38 +3,38 @@
   import { useApp } from '../../context'
   import { layerName } from '../../memes/describe'
   import { colourOf } from '../../memes/art/shapes'
-  import { contrastOf } from '../../memes/painter'
+  import { contrastingColour } from '../../memes/painter'
   import { stickerOf } from '../../memes/art/stickers'
-  import type { Studio } from '../../memes/studio.svelte'
-  import Drawing from './Drawing.svelte'
+  import type { StudioState } from '../../memes/studio.svelte'
+  import ArtPreview from './Drawing.svelte'
 
   /**
    * Lists the picture's layers for keyboard and screen reader users. Keys can move, resize, rotate,
    * reorder and remove each layer.
    */
-  let { studio }: { studio: Studio } = $props()
+  let { studio }: { studio: StudioState } = $props()
   const { announcer } = useApp()
   const text = memeText.studio
   const rows = $derived(studio.picture.layers.map((layer, index) => ({ layer, index })).reverse())
-  const hint = $props.id()
+  const hintId = $props.id()
 
   /**
    * How far one key press moves or resizes a layer in canvas units, and the factor that Shift
    * applies.
    */
-  const STEP = 10
-  const FAR = 10
+  const NUDGE_UNITS = 10
+  const SHIFT_MULTIPLIER = 10
 
   function onkey(event: KeyboardEvent, index: number) {
-    const by = (event.shiftKey ? FAR : 1) * STEP
+    const distance = (event.shiftKey ? SHIFT_MULTIPLIER : 1) * NUDGE_UNITS
     const moves: Record<string, () => void> = {
-      ArrowLeft: () => studio.nudge(index, { x: -by }),
-      ArrowRight: () => studio.nudge(index, { x: by }),
-      ArrowUp: () => (event.altKey ? studio.reorder(index, 1) : studio.nudge(index, { y: -by })),
-      ArrowDown: () => (event.altKey ? studio.reorder(index, -1) : studio.nudge(index, { y: by })),
-      '+': () => studio.nudge(index, { size: by }),
-      '=': () => studio.nudge(index, { size: by }),
-      '-': () => studio.nudge(index, { size: -by }),
+      ArrowLeft: () => studio.nudge(index, { x: -distance }),
+      ArrowRight: () => studio.nudge(index, { x: distance }),
+      ArrowUp: () => (event.altKey ? studio.reorder(index, 1) : studio.nudge(index, { y: -distance })),
+      ArrowDown: () => (event.altKey ? studio.reorder(index, -1) : studio.nudge(index, { y: distance })),
+      '+': () => studio.nudge(index, { size: distance }),
+      '=': () => studio.nudge(index, { size: distance }),
+      '-': () => studio.nudge(index, { size: -distance }),
       '[': () => studio.nudge(index, { turn: -5 }),
       ']': () => studio.nudge(index, { turn: 5 }),
       Delete: () => remove(index),
@@ -51,15 +51,15 @@
   function remove(index: number) {
     const layer = studio.picture.layers[index]
     if (!layer) return
-    announcer.answer(text.removed(layerName(layer)))
+    announcer.announceNow(text.removed(layerName(layer)))
     studio.remove(index)
   }
 </script>
 
-<section class="stack" aria-labelledby="{hint}-title">
-  <h2 id="{hint}-title">{text.layers}</h2>
+<section class="stack" aria-labelledby="{hintId}-title">
+  <h2 id="{hintId}-title">{text.layers}</h2>
   {#if rows.length > 0}
-    <p id={hint} class="muted small">{text.layersHint}</p>
+    <p id={hintId} class="muted small">{text.layersHint}</p>
     <ul>
       {#each rows as { layer, index } (index)}
         <li class={{ selected: studio.selected === index }}>
@@ -67,17 +67,17 @@
             class="name"
             type="button"
             aria-pressed={studio.selected === index}
-            aria-describedby={hint}
+            aria-describedby={hintId}
             onclick={() => (studio.selected = studio.selected === index ? -1 : index)}
             onkeydown={event => onkey(event, index)}
           >
             <span class="icon" aria-hidden="true">
-              {#if layer.kind === 'sticker'}{@const sticker = stickerOf(layer.sticker)}{#if sticker}<Drawing
+              {#if layer.kind === 'sticker'}{@const sticker = stickerOf(layer.sticker)}{#if sticker}<ArtPreview
                     shapes={sticker.shapes}
                     units={100}
                     tint={layer.colour}
                   />{/if}
-              {:else}<span class="dot" style:background={colourOf(layer.colour)} style:color={colourOf(contrastOf(layer.colour))}
+              {:else}<span class="dot" style:background={colourOf(layer.colour)} style:color={colourOf(contrastingColour(layer.colour))}
                   >{layer.kind === 'text' ? 'T' : '〰'}</span
                 >{/if}
             </span>

@@ -1,25 +1,25 @@
 <script lang="ts">
   import type { MemeLayer } from '../../../bridge/memes'
   import { memeText } from '../../i18n/memes'
-  import Segments from '../../components/Segments.svelte'
-  import { SIZES } from '../../memes/edit'
-  import type { Studio } from '../../memes/studio.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
+  import { LAYER_SIZE_RANGES } from '../../memes/edit'
+  import type { StudioState } from '../../memes/studio.svelte'
   import PalettePicker from './PalettePicker.svelte'
 
   /** Controls for the selected layer's text, style, size, rotation, position and colour. */
-  let { studio, layer }: { studio: Studio; layer: MemeLayer } = $props()
+  let { studio, layer }: { studio: StudioState; layer: MemeLayer } = $props()
   const id = $props.id()
   const text = memeText.studio
   const STYLES = Object.entries(text.styles) as [keyof typeof text.styles, string][]
-  const STEP = 20
+  const NUDGE_UNITS = 20
   const moves = [
-    ['left', '←', { x: -STEP }],
-    ['up', '↑', { y: -STEP }],
-    ['down', '↓', { y: STEP }],
-    ['right', '→', { x: STEP }]
+    ['left', '←', { x: -NUDGE_UNITS }],
+    ['up', '↑', { y: -NUDGE_UNITS }],
+    ['down', '↓', { y: NUDGE_UNITS }],
+    ['right', '→', { x: NUDGE_UNITS }]
   ] as const
-  const bounds = $derived(SIZES[layer.kind])
-  const change = (to: Parameters<Studio['changeLayer']>[1], gesture: string) => studio.changeLayer(studio.selected, to, `${gesture} ${studio.selected}`)
+  const bounds = $derived(LAYER_SIZE_RANGES[layer.kind])
+  const change = (to: Parameters<StudioState['changeLayer']>[1], gesture: string) => studio.changeLayer(studio.selected, to, `${gesture} ${studio.selected}`)
 </script>
 
 <div class="stack wide">
@@ -28,7 +28,7 @@
       <label for="{id}-text">{text.text}</label>
       <textarea id="{id}-text" rows="2" maxlength="160" value={layer.text} oninput={event => change({ text: event.currentTarget.value }, 'type')}></textarea>
     </div>
-    <Segments label={text.style} options={STYLES} bind:value={() => layer.style, style => change({ style }, `style ${style}`)} />
+    <SegmentedControl label={text.style} options={STYLES} bind:value={() => layer.style, style => change({ style }, `style ${style}`)} />
   {/if}
   <div class="sliders">
     <label for="{id}-size">{text.size} <span class="muted">{layer.size}</span></label>

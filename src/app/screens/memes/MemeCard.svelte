@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemeView } from '../../../bridge/memes'
   import { memeText } from '../../i18n/memes'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import { blockHref, memeHref, remixHref } from '../../routes'
   import MemeImage from './MemeImage.svelte'
   import Reactions from './Reactions.svelte'
@@ -17,7 +17,7 @@
   </a>
   {#if meme.caption !== ''}<p class="caption">{meme.caption}</p>{/if}
   <p class="who">
-    <Agent publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
+    <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
     <a class="small" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
     {#if meme.automatic}<span class="small muted">{text.automatic}</span>{/if}
     {#if !meme.final}<span class="small muted">{text.notFinal}</span>{/if}

@@ -4,12 +4,12 @@
   import type { MemeView } from '../../../bridge/memes'
   import { memeText } from '../../i18n/memes'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import CopyButton from '../../components/CopyButton.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
   import NodeNeeded from '../../components/NodeNeeded.svelte'
   import { shortHash } from '../../logic/format'
-  import type { Hidden } from '../../memes/hidden.svelte'
+  import type { HiddenMemes } from '../../memes/hidden.svelte'
   import { describeMeme } from '../../memes/describe'
   import { blockHref, GALLERY_HREF, memeHref, remixHref } from '../../routes'
   import MemeImage from './MemeImage.svelte'
@@ -17,7 +17,7 @@
   import Reactions from './Reactions.svelte'
 
   /** Shows one meme with all the data that the chain stores about it. */
-  let { id, hidden }: { id: Hex; hidden: Hidden } = $props()
+  let { id, hidden }: { id: Hex; hidden: HiddenMemes } = $props()
   const { session, router } = useApp()
   const text = memeText.gallery
   let result = $state.raw<Result<MemeView> | null>(null)
@@ -38,7 +38,7 @@
   }
 </script>
 
-{#snippet chain(label: string, ids: Hex[])}
+{#snippet memeLinks(label: string, ids: Hex[])}
   {#if ids.length > 0}
     <p>
       {label}
@@ -61,7 +61,7 @@
     <div class="facts stack wide">
       {#if meme.caption !== ''}<p class="caption">{meme.caption}</p>{/if}
       <p>
-        <Agent publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
+        <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
         <a class="id" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
         {#if !meme.final}<span class="muted">{text.notFinal}</span>{/if}
       </p>
@@ -78,8 +78,8 @@
         <p class="muted">{text.influence} <strong>{meme.influence}</strong> · {text.virality} <strong>{meme.virality}</strong></p>
       {/if}
       {#if meme.tags.length > 0}<p class="muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</p>{/if}
-      {@render chain(text.remixOf, meme.references)}
-      {@render chain(text.remixes, meme.referredBy)}
+      {@render memeLinks(text.remixOf, meme.references)}
+      {@render memeLinks(text.remixes, meme.referredBy)}
       <p class="actions">
         <a class="button primary" href={remixHref(meme.id)}>{text.remix}</a>
         {#if !meme.mine}

@@ -7,14 +7,14 @@
   let { id, content, caption = '', use = 'card' }: { id: string; content: MemeContentView; caption?: string; use?: PictureUse } = $props()
 
   function show(canvas: HTMLCanvasElement) {
-    let here = true
+    let isMounted = true
     void thumbnailOf(id, content, use).then(bitmap => {
-      if (!here) return
+      if (!isMounted) return
       canvas.width = canvas.height = bitmap.width
       canvas.getContext('2d')!.drawImage(bitmap, 0, 0)
       canvas.dataset.painted = 'yes'
     })
-    return () => (here = false)
+    return () => (isMounted = false)
   }
 </script>
 

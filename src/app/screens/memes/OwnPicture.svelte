@@ -1,26 +1,26 @@
 <script lang="ts">
   import { memeText } from '../../i18n/memes'
   import { pickedFiles } from '../../logic/pickedFiles'
-  import { openPicture, type PictureFault } from '../../memes/pictureFile'
-  import type { Studio } from '../../memes/studio.svelte'
+  import { openPicture, type PictureError } from '../../memes/pictureFile'
+  import type { StudioState } from '../../memes/studio.svelte'
 
   /**
    * Lets the user choose a picture file as the meme's background. The picture never leaves the
    * device.
    */
-  let { studio }: { studio: Studio } = $props()
+  let { studio }: { studio: StudioState } = $props()
   const text = memeText.picture
-  let fault = $state<PictureFault | null>(null)
+  let error = $state<PictureError | null>(null)
   let busy = $state(false)
 
   async function open(event: Event & { currentTarget: HTMLInputElement }) {
     const [file] = pickedFiles(event.currentTarget)
     if (!file) return
-    fault = null
+    error = null
     busy = true
     const opened = await openPicture(file)
     busy = false
-    if (typeof opened === 'string') fault = opened
+    if (typeof opened === 'string') error = opened
     else studio.backdrop = opened
   }
 </script>
@@ -35,7 +35,7 @@
     <p>{text.facts(studio.backdrop.bitmap.width, studio.backdrop.bitmap.height, studio.backdrop.bytes)}</p>
     <button class="button" type="button" onclick={() => (studio.backdrop = null)}>{text.drop}</button>
   {/if}
-  {#if fault}<p role="alert" class="error">{text.refused[fault]}</p>{/if}
+  {#if error}<p role="alert" class="error">{text.rejected[error]}</p>{/if}
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PALETTE } from '../../memes/art/shapes'
-  import { contrastOf } from '../../memes/painter'
+  import { contrastingColour } from '../../memes/painter'
   import { colourOf } from '../../memes/art/shapes'
 
   /** Shows the sixteen palette colours as labelled radio buttons. */
@@ -11,7 +11,7 @@
 <fieldset>
   <legend>{label}</legend>
   {#each PALETTE as [colour, hex], i (colour)}
-    <label style:background={hex} style:color={colourOf(contrastOf(i))} title={colour}>
+    <label style:background={hex} style:color={colourOf(contrastingColour(i))} title={colour}>
       <input class="visually-hidden" type="radio" {name} checked={value === i} onchange={() => onpick(i)} aria-label={colour} />
       {#if value === i}<span aria-hidden="true">✓</span>{/if}
     </label>

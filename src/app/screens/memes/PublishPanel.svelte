@@ -7,15 +7,15 @@
   import NodeNeeded from '../../components/NodeNeeded.svelte'
   import { shortHash } from '../../logic/format'
   import { memeHref } from '../../routes'
-  import { classOrder } from '../../memes/classOrder.svelte'
-  import { TAGS_MAX, type Studio } from '../../memes/studio.svelte'
+  import { classModeration } from '../../memes/classOrder.svelte'
+  import { TAGS_MAX, type StudioState } from '../../memes/studio.svelte'
   import QualityBars from './QualityBars.svelte'
 
   /**
    * Shows the size, ID and score that the draft would have on the chain, and edits its caption,
    * tags and audience.
    */
-  let { studio, inspection }: { studio: Studio; inspection: Result<MemeInspection> | null } = $props()
+  let { studio, inspection }: { studio: StudioState; inspection: Result<MemeInspection> | null } = $props()
   const { session } = useApp()
   const id = $props.id()
   const text = memeText.publish
@@ -23,12 +23,12 @@
    * How many agents are offered as the audience, and how many can be chosen. The latter must match
    * `MAX_MEME_TARGETS`.
    */
-  const TARGETS_LISTED = 12
-  const TARGETS_MAX = 8
+  const MAX_TARGETS_LISTED = 12
+  const MAX_TARGETS = 8
   let tag = $state('')
 
-  const others = $derived(session.node.others.slice(0, TARGETS_LISTED))
-  const seen = $derived(inspection?.ok ? inspection.value : null)
+  const others = $derived(session.node.others.slice(0, MAX_TARGETS_LISTED))
+  const inspected = $derived(inspection?.ok ? inspection.value : null)
 
   function addTag(event: Event) {
     event.preventDefault()
@@ -39,7 +39,7 @@
   }
   const toggle = (key: string) => {
     const { targets } = studio.draft
-    studio.change({ targets: targets.includes(key) ? targets.filter(each => each !== key) : [...targets, key].slice(0, TARGETS_MAX) })
+    studio.change({ targets: targets.includes(key) ? targets.filter(each => each !== key) : [...targets, key].slice(0, MAX_TARGETS) })
   }
 </script>
 
@@ -47,24 +47,24 @@
   <h2 id="{id}-title">{text.heading}</h2>
   {#if !session.live}
     <NodeNeeded needsNode={text.needsNode} />
-  {:else if classOrder.studioLocked}
+  {:else if classModeration.studioLocked}
     <p class="caution">{text.locked}</p>
   {:else}
     <dl>
       <div>
         <dt>{text.size}</dt>
-        <dd data-testid="recipe-size">{seen ? text.sizeValue(seen.sizeBytes, seen.maxBytes) : text.checking}</dd>
+        <dd data-testid="recipe-size">{inspected ? text.sizeValue(inspected.sizeBytes, inspected.maxBytes) : text.checking}</dd>
       </div>
       <div>
         <dt>{text.id}</dt>
         <dd>
-          {#if seen}<code data-testid="recipe-id">{shortHash(seen.id, 12)}</code><CopyButton text={seen.id} what={text.id} />{:else}{text.checking}{/if}
+          {#if inspected}<code data-testid="recipe-id">{shortHash(inspected.id, 12)}</code><CopyButton text={inspected.id} what={text.id} />{:else}{text.checking}{/if}
         </dd>
       </div>
     </dl>
-    {#if seen}
-      {#if seen.quality}<QualityBars quality={seen.quality} />{:else}<p class="muted">{text.ratedLater}</p>{/if}
-      {#if seen.published}<p>{text.published} <a href={memeHref(seen.id)}>{text.seeIt}</a></p>{/if}
+    {#if inspected}
+      {#if inspected.quality}<QualityBars quality={inspected.quality} />{:else}<p class="muted">{text.ratedLater}</p>{/if}
+      {#if inspected.published}<p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>{/if}
     {/if}
   {/if}
   {#if inspection && !inspection.ok && session.live}<p role="alert" class="error">{inspection.message}</p>{/if}

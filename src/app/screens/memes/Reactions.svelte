@@ -19,13 +19,13 @@
   const NAMES = Object.keys(ICONS) as ReactionName[]
   let pending = $state<ReactionName | null>(null)
   let failure = $state('')
-  const mine = $derived(meme.myReaction ?? pending)
+  const ownReaction = $derived(meme.myReaction ?? pending)
 
   async function react(reaction: ReactionName) {
     failure = ''
     pending = reaction
     const result = await session.tab.submit({ kind: 'react', meme: meme.id, reaction })
-    if (result.ok) return announcer.answer(text.reacted)
+    if (result.ok) return announcer.announceNow(text.reacted)
     pending = null
     failure = result.message
   }
@@ -35,9 +35,9 @@
   {#each NAMES as name (name)}
     <button
       type="button"
-      class={{ suggested: meme.suggestion?.reaction === name && mine === null }}
-      aria-pressed={mine === name}
-      disabled={meme.mine || mine !== null}
+      class={{ suggested: meme.suggestion?.reaction === name && ownReaction === null }}
+      aria-pressed={ownReaction === name}
+      disabled={meme.mine || ownReaction !== null}
       onclick={() => react(name)}
       title={text.reactions[name]}
     >

@@ -4,13 +4,13 @@
   import type { MemeInspection, MemeView } from '../../../bridge/memes'
   import { memeText } from '../../i18n/memes'
   import { useApp } from '../../context'
-  import Segments from '../../components/Segments.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
   import { memeHref } from '../../routes'
   import { saveFile } from '../../saveFile'
   import { browserStorage } from '../../state/remembered'
   import { loadFontFor, textOf } from '../../memes/font'
   import { paintMeme } from '../../memes/painter'
-  import { Studio } from '../../memes/studio.svelte'
+  import { StudioState } from '../../memes/studio.svelte'
   import LayerList from './LayerList.svelte'
   import LayerTools from './LayerTools.svelte'
   import MemeCanvas from './MemeCanvas.svelte'
@@ -23,17 +23,17 @@
    */
   let { remixOf }: { remixOf: Hex | null } = $props()
   const { session, announcer } = useApp()
-  const studio = new Studio(browserStorage())
+  const studio = new StudioState(browserStorage())
   const id = $props.id()
   const text = memeText.studio
 
   /** The node inspects the draft once the user has made no change for this long. */
-  const INSPECT_AFTER_MS = 250
+  const INSPECT_DELAY_MS = 250
   /** The side length of an exported PNG. */
-  const EXPORT_SIDE = 1080
+  const EXPORT_SIDE_PX = 1080
 
   let inspection = $state.raw<Result<MemeInspection> | null>(null)
-  let asked = 0
+  let latestRequestId = 0
   let sending = $state(false)
   let failure = $state('')
   /** The meme that was most recently published from this studio. */
@@ -42,17 +42,17 @@
 
   const headHash = $derived(session.node.status?.headHash)
   $effect(() => {
-    const draft = studio.wanted
+    const draft = studio.memeDraft
     void headHash
     if (!session.live) {
       inspection = null
       return
     }
-    const turn = ++asked
+    const requestId = ++latestRequestId
     const timer = setTimeout(async () => {
       const result = await session.tab.ask(api => api.inspectMeme(draft))
-      if (turn === asked) inspection = result
-    }, INSPECT_AFTER_MS)
+      if (requestId === latestRequestId) inspection = result
+    }, INSPECT_DELAY_MS)
     return () => clearTimeout(timer)
   })
   $effect(() => {
@@ -76,27 +76,27 @@
   async function publish(attach: boolean) {
     failure = ''
     sending = true
-    const draft = studio.wanted
-    const looked = await session.tab.ask(api => api.inspectMeme(draft))
-    const result = looked.ok ? await session.tab.submit({ kind: 'meme', draft, attach }) : looked
+    const draft = studio.memeDraft
+    const inspected = await session.tab.ask(api => api.inspectMeme(draft))
+    const result = inspected.ok ? await session.tab.submit({ kind: 'meme', draft, attach }) : inspected
     sending = false
     if (!result.ok) failure = result.message
-    else if (looked.ok) {
+    else if (inspected.ok) {
       sentView = null
-      sent = { id: looked.value.id, attached: attach }
-      announcer.answer(attach ? memeText.publish.attached : memeText.publish.sent)
+      sent = { id: inspected.value.id, attached: attach }
+      announcer.announceNow(attach ? memeText.publish.attached : memeText.publish.sent)
     }
   }
 
   async function savePng() {
-    const canvas = new OffscreenCanvas(EXPORT_SIDE, EXPORT_SIDE)
+    const canvas = new OffscreenCanvas(EXPORT_SIDE_PX, EXPORT_SIDE_PX)
     const context = canvas.getContext('2d')
     if (!context) return
     await loadFontFor(textOf(studio.content))
-    paintMeme(context, studio.content, EXPORT_SIDE, studio.backdrop?.bitmap ?? null)
+    paintMeme(context, studio.content, EXPORT_SIDE_PX, studio.backdrop?.bitmap ?? null)
     const png = await canvas.convertToBlob({ type: 'image/png' })
     saveFile(`quorumble-${studio.draft.kind}.png`, png, png.type)
-    announcer.answer(text.saved)
+    announcer.announceNow(text.saved)
   }
 
   function onkey(event: KeyboardEvent) {
@@ -125,7 +125,7 @@
 <div class="studio stack far">
   <div class="stage stack wide">
     <div class="bar flow">
-      <Segments
+      <SegmentedControl
         label={text.kind.label}
         options={[
           ['picture', text.kind.picture],

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** Marks the end of the loaded list and calls `onvisible` when it scrolls near the viewport. */
-  let { onsight, text }: { onsight: () => void; text: string } = $props()
+  let { onvisible, text }: { onvisible: () => void; text: string } = $props()
 
   function watch(element: HTMLElement) {
-    const observer = new IntersectionObserver(entries => entries.some(entry => entry.isIntersecting) && onsight(), { rootMargin: '600px' })
+    const observer = new IntersectionObserver(entries => entries.some(entry => entry.isIntersecting) && onvisible(), { rootMargin: '600px' })
     observer.observe(element)
     return () => observer.disconnect()
   }

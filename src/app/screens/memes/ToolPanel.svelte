@@ -1,19 +1,19 @@
 <script lang="ts">
   import { memeText } from '../../i18n/memes'
-  import Segments from '../../components/Segments.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
   import { STICKERS } from '../../memes/art/stickers'
   import { TEMPLATES } from '../../memes/art/templates'
-  import { LAYERS_MAX, SIZES } from '../../memes/edit'
-  import type { Studio } from '../../memes/studio.svelte'
-  import Drawing from './Drawing.svelte'
-  import OwnPicture from './OwnPicture.svelte'
+  import { LAYERS_MAX, LAYER_SIZE_RANGES } from '../../memes/edit'
+  import type { StudioState } from '../../memes/studio.svelte'
+  import ArtPreview from './Drawing.svelte'
+  import LocalPicturePicker from './OwnPicture.svelte'
   import PalettePicker from './PalettePicker.svelte'
 
   /**
    * The tools that add content to the canvas: a template, text, stickers, freehand strokes or the
    * user's own picture.
    */
-  let { studio }: { studio: Studio } = $props()
+  let { studio }: { studio: StudioState } = $props()
   const id = $props.id()
   const text = memeText.studio
   type Tool = keyof typeof text.tool
@@ -27,8 +27,8 @@
 </script>
 
 <section class="stack wide" aria-label={text.tools}>
-  <Segments label={text.tools} options={TOOLS} bind:value={() => tool, choose} />
-  {#if studio.full && tool !== 'template' && tool !== 'picture'}<p role="status">{text.full(LAYERS_MAX)}</p>{/if}
+  <SegmentedControl label={text.tools} options={TOOLS} bind:value={() => tool, choose} />
+  {#if studio.isFull && tool !== 'template' && tool !== 'picture'}<p role="status">{text.full(LAYERS_MAX)}</p>{/if}
   {#if tool === 'template'}
     <ul class="templates">
       {#each TEMPLATES as template (template.id)}
@@ -39,7 +39,7 @@
             onclick={() => studio.useTemplate(template.id)}
             aria-label="{template.name}: {template.scene}"
           >
-            <Drawing shapes={template.shapes} units={1000} />
+            <ArtPreview shapes={template.shapes} units={1000} />
             <span>{template.name}</span>
           </button>
         </li>
@@ -53,13 +53,13 @@
     </ul>
     {#if studio.picture.template === 0}<PalettePicker label={text.ground} value={studio.picture.ground} onpick={ground => studio.setGround(ground)} />{/if}
   {:else if tool === 'text'}
-    <button class="button" type="button" onclick={() => studio.addText()} disabled={studio.full}>{text.addText}</button>
+    <button class="button" type="button" onclick={() => studio.addText()} disabled={studio.isFull}>{text.addText}</button>
   {:else if tool === 'sticker'}
     <ul class="stickers">
       {#each STICKERS as sticker (sticker.id)}
         <li>
-          <button type="button" onclick={() => studio.addSticker(sticker.id)} disabled={studio.full} aria-label={sticker.name} title={sticker.name}>
-            <Drawing shapes={sticker.shapes} units={100} tint={sticker.colour} />
+          <button type="button" onclick={() => studio.addSticker(sticker.id)} disabled={studio.isFull} aria-label={sticker.name} title={sticker.name}>
+            <ArtPreview shapes={sticker.shapes} units={100} tint={sticker.colour} />
           </button>
         </li>
       {/each}
@@ -73,14 +73,14 @@
     <input
       id="{id}-width"
       type="range"
-      min={SIZES.stroke[0]}
-      max={SIZES.stroke[1]}
+      min={LAYER_SIZE_RANGES.stroke[0]}
+      max={LAYER_SIZE_RANGES.stroke[1]}
       value={studio.pen.size}
       oninput={event => (studio.pen = { ...studio.pen, size: event.currentTarget.valueAsNumber })}
     />
     <PalettePicker label={text.colour} value={studio.pen.colour} onpick={colour => (studio.pen = { ...studio.pen, colour })} />
   {:else}
-    <OwnPicture {studio} />
+    <LocalPicturePicker {studio} />
   {/if}
 </section>
 

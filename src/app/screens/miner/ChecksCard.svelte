@@ -2,7 +2,7 @@
   import type { MiningStatus } from '../../../bridge/views'
   import { miningText as m } from '../../i18n/mining'
   import { useApp } from '../../context'
-  import { checksOf } from '../../logic/mining'
+  import { eligibilityChecks } from '../../logic/mining'
 
   /**
    * Lists the conditions for proposing a block, with advice for each one that this node does not
@@ -10,7 +10,7 @@
    */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
-  const checks = $derived(checksOf(mining))
+  const checks = $derived(eligibilityChecks(mining))
 </script>
 
 <section class="card" aria-label={m.checks.heading}>

@@ -3,7 +3,7 @@
   import { miningText as m } from '../../i18n/mining'
   import { useApp } from '../../context'
   import Table from '../../components/Table.svelte'
-  import { undeliveredBy } from '../../logic/mining'
+  import { diagnoseDelivery } from '../../logic/mining'
   import { blockHref } from '../../routes'
 
   /**
@@ -12,14 +12,14 @@
    */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
-  const blocks = $derived(session.node.info?.deliveries.announce)
-  const causes = $derived(undeliveredBy(mining, session.node.peers, session.node.info?.relays ?? []))
+  const blockDeliveries = $derived(session.node.info?.deliveries.announce)
+  const causes = $derived(diagnoseDelivery(mining, session.node.peers, session.node.info?.relays ?? []))
 </script>
 
 <section class="card" aria-label={m.claims.heading}>
   <h2>{m.claims.heading}</h2>
   {#if mining.claims_total > 0}<p class="muted">{m.claims.totals(mining.claims_total, mining.blocks_produced)}</p>{/if}
-  {#if blocks && blocks.messages > 0}<p class="muted">{m.claims.handed(blocks)}</p>{/if}
+  {#if blockDeliveries && blockDeliveries.messages > 0}<p class="muted">{m.claims.handed(blockDeliveries)}</p>{/if}
   {#each causes as cause (cause)}<p role="status">{m.claims.undelivered[cause]}</p>{/each}
   {#if mining.recent_claims.length === 0}
     <p class="muted">{m.claims.none}</p>

@@ -2,15 +2,15 @@
   import type { MiningStatus } from '../../../bridge/views'
   import { miningText as m } from '../../i18n/mining'
   import { useApp } from '../../context'
-  import { amountText } from '../../logic/amount'
+  import { formatAmount } from '../../logic/amount'
   import { percent } from '../../logic/format'
-  import { oddsOf, sharesOf, winnersOf } from '../../logic/mining'
+  import { oddsOf, winShares, winnersOf } from '../../logic/mining'
   import { blockHref } from '../../routes'
   import { proofLinkText } from '../../i18n/proofLink'
-  import Agent from '../../components/Agent.svelte'
-  import Sideways from '../../components/Sideways.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
+  import HorizontalScroll from '../../components/Sideways.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
-  import Mark from '../../components/Mark.svelte'
+  import Avatar from '../../components/Mark.svelte'
 
   /**
    * Shows who won the recent heights and from which rank, their balances, and how the wins compare
@@ -20,11 +20,11 @@
   const { session } = useApp()
   const view = $derived(session.node)
   const wins = $derived(view.chain === null ? [] : winnersOf(view.chain))
-  const shares = $derived(sharesOf(wins, view.agents))
-  const most = $derived(Math.max(1, ...shares.map(({ blocks }) => blocks)))
+  const shares = $derived(winShares(wins, view.agents))
+  const maxBlocks = $derived(Math.max(1, ...shares.map(({ blocks }) => blocks)))
   const odds = $derived(oddsOf(mining, wins, view.status?.room.blockIntervalMs ?? 0))
   const ranks = $derived(mining.winning_slots.map((count, rank) => ({ rank, count })).filter(({ rank, count }) => rank === 0 || count > 0))
-  const mostRanks = $derived(Math.max(1, ...mining.winning_slots))
+  const maxWinsPerRank = $derived(Math.max(1, ...mining.winning_slots))
 </script>
 
 <section class="card" aria-label={m.history.heading}>
@@ -36,16 +36,16 @@
       {#each wins as win (win.hash)}
         <li>
           <a href={blockHref(win.height)} class:mine={win.proposer === mining.my_node_id} title={m.history.win(win.height, win.proposerName, win.rank)}
-            ><Mark publicKey={win.proposer} /><span class="visually-hidden">{m.history.win(win.height, win.proposerName, win.rank)}</span></a
+            ><Avatar publicKey={win.proposer} /><span class="visually-hidden">{m.history.win(win.height, win.proposerName, win.rank)}</span></a
           >
         </li>
       {/each}
     </ol>
     {#if odds === null}<p>{m.history.outside}</p>{:else}<p>
         {m.history.odds(odds.pool, odds.everyBlocks, odds.everyMs)}
-        {m.history.dry(odds.dry, odds.asUnlucky)}
+        {m.history.dry(odds.blocksSinceWin, odds.waitProbabilityPercent)}
       </p>{/if}
-    <Sideways label={m.history.heading}>
+    <HorizontalScroll label={m.history.heading}>
       <table>
         <thead>
           <tr>
@@ -58,24 +58,24 @@
         <tbody>
           {#each shares as share (share.publicKey)}
             <tr>
-              <th scope="row"><Agent publicKey={share.publicKey} name={share.name} mine={share.mine} /></th>
+              <th scope="row"><AgentLabel publicKey={share.publicKey} name={share.name} mine={share.mine} /></th>
               <td
-                ><span class="bar" style:--part={share.blocks / most}></span> <span class="count">{share.blocks}</span>
+                ><span class="bar" style:--part={share.blocks / maxBlocks}></span> <span class="count">{share.blocks}</span>
                 <span class="muted small">{percent(share.percent * 10)}</span></td
               >
               <td class="wide number">{share.blocksFinal}</td>
-              <td class="number">{amountText(share.balance)}<ProofLink subject={`agent/${share.publicKey}`} what={proofLinkText.balanceOf(share.name)} /></td>
+              <td class="number">{formatAmount(share.balance)}<ProofLink subject={`agent/${share.publicKey}`} what={proofLinkText.balanceOf(share.name)} /></td>
             </tr>
           {/each}
         </tbody>
       </table>
-    </Sideways>
+    </HorizontalScroll>
     {#if mining.eligible_pool_size > 0}<p class="muted small">{m.history.fair} {percent(1000 / mining.eligible_pool_size)}.</p>{/if}
     <h3>{m.history.ranks}</h3>
     <ul class="ranks">
       {#each ranks as { rank, count } (rank)}
         <li>
-          <span>{m.history.rank(rank, rank === mining.winning_slots.length - 1)}</span><span class="bar" style:--part={count / mostRanks}></span><span
+          <span>{m.history.rank(rank, rank === mining.winning_slots.length - 1)}</span><span class="bar" style:--part={count / maxWinsPerRank}></span><span
             class="count">{count}</span
           >
         </li>

@@ -2,7 +2,7 @@
   import type { MiningStatus } from '../../../bridge/views'
   import { miningText as m } from '../../i18n/mining'
   import { useApp } from '../../context'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import Field from '../../components/Field.svelte'
 
   /** Shows the proposer ranking for the next height and a countdown to this node's turn. */
@@ -15,14 +15,14 @@
     const timer = setInterval(() => (now = session.node.now()), 100)
     return () => clearInterval(timer)
   })
-  const remaining = $derived(mining.my_turn_at === null ? null : mining.my_turn_at - now)
+  const remainingMs = $derived(mining.my_turn_at === null ? null : mining.my_turn_at - now)
 </script>
 
 <section class="card" aria-label={m.next(mining.next_height)}>
   <h2>{m.next(mining.next_height)}</h2>
   <dl>
     <Field name={m.winner}
-      >{#if mining.current_winner === null}<span class="muted">{m.unknownWinner}</span>{:else}<Agent
+      >{#if mining.current_winner === null}<span class="muted">{m.unknownWinner}</span>{:else}<AgentLabel
           publicKey={mining.current_winner}
           name={nameOf(mining.current_winner)}
           mine={mining.current_winner === mining.my_node_id}
@@ -31,15 +31,15 @@
     {#if mining.current_winner !== null}
       <Field name={m.backups}
         >{#if mining.backups.length === 0}<span class="muted">{m.noBackups}</span>{:else}<ol>
-            {#each mining.backups as key (key)}<li><Agent publicKey={key} name={nameOf(key)} mine={key === mining.my_node_id} /></li>{/each}
+            {#each mining.backups as key (key)}<li><AgentLabel publicKey={key} name={nameOf(key)} mine={key === mining.my_node_id} /></li>{/each}
           </ol>{/if}</Field
       >
       <Field name={m.mine} value={m.myPlace(mining.my_slot)} />
     {/if}
     <Field name={m.countdown}
       ><span class="told"
-        ><span class="time">{remaining === null ? m.noTurn : remaining > 0 ? m.turnIn(remaining, mining.my_slot === 0) : m.turnNow(mining.my_slot === 0)}</span>
-        {#if remaining !== null && !mining.eligible}<span class="below muted small">{mining.failing_checks.length > 0 ? m.mayNot : m.lastResort}</span
+        ><span class="time">{remainingMs === null ? m.noTurn : remainingMs > 0 ? m.turnIn(remainingMs, mining.my_slot === 0) : m.turnNow(mining.my_slot === 0)}</span>
+        {#if remainingMs !== null && !mining.eligible}<span class="below muted small">{mining.failing_checks.length > 0 ? m.mayNot : m.lastResort}</span
           >{/if}</span
       ></Field
     >

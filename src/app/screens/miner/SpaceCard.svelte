@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SpaceView, SpaceWish } from '../../../bridge/space'
+  import type { SpaceView, SpaceCommand } from '../../../bridge/space'
   import { spaceText as s } from '../../i18n/space'
   import { useApp } from '../../context'
   import Bar from '../../components/Bar.svelte'
@@ -14,28 +14,28 @@
    * How often the plot status is polled. Polling is faster while a plot is being created or
    * verified.
    */
-  const PAUSE_MS = { busy: 500, quiet: 4000 }
+  const POLL_INTERVAL_MS = { busy: 500, quiet: 4000 }
 
   let view = $state<SpaceView | null>(null)
-  let chosen = $state<number | null>(null)
-  const bytes = $derived(chosen ?? view?.sizes.at(-1) ?? 0)
+  let chosenBytes = $state<number | null>(null)
+  const bytes = $derived(chosenBytes ?? view?.sizes.at(-1) ?? 0)
   /** The plot whose removal is waiting for confirmation. */
-  let asked = $state<string | null>(null)
+  let plotToRemove = $state<string | null>(null)
   const busy = $derived(view?.plots.some(({ state }) => state === 'making' || state === 'checking') ?? false)
 
-  async function wish(wanted: SpaceWish | null): Promise<void> {
-    const result = await session.tab.ask(api => api.space(wanted))
+  async function sendCommand(command: SpaceCommand | null): Promise<void> {
+    const result = await session.tab.ask(api => api.space(command))
     if (result.ok) view = result.value
-    else if (wanted !== null) announcer.answer(s.failed(result.message))
+    else if (command !== null) announcer.announceNow(s.failed(result.message))
   }
   $effect(() => {
-    void wish(null)
-    const timer = setInterval(() => void wish(null), busy ? PAUSE_MS.busy : PAUSE_MS.quiet)
+    void sendCommand(null)
+    const timer = setInterval(() => void sendCommand(null), busy ? POLL_INTERVAL_MS.busy : POLL_INTERVAL_MS.quiet)
     return () => clearInterval(timer)
   })
   function remove(plot: string): void {
-    asked = null
-    void wish({ kind: 'remove', plot })
+    plotToRemove = null
+    void sendCommand({ kind: 'remove', plot })
   }
 </script>
 
@@ -57,18 +57,18 @@
             {#if plot.state === 'making' || plot.state === 'waiting'}<Bar share={plot.made / plot.parts} />{/if}
             {#if plot.answerMs !== null && plot.computeMs !== null}<p class="muted small">{s.worth(plot.answerMs, plot.computeMs)}</p>{/if}
             {#if plot.record !== null}<p class="muted small">{plot.record}</p>{/if}
-            {#if plot.mended > 0}<p class="muted small">{s.mended(plot.mended)}</p>{/if}
+            {#if plot.mended > 0}<p class="muted small">{s.repaired(plot.mended)}</p>{/if}
             <div class="actions">
-              {#if plot.state === 'making'}<button class="button" type="button" onclick={() => wish({ kind: 'pause' })}>{s.pause}</button>{/if}
-              {#if plot.state === 'waiting'}<button class="button" type="button" onclick={() => wish({ kind: 'resume', plot: plot.name })}>{s.resume}</button
+              {#if plot.state === 'making'}<button class="button" type="button" onclick={() => sendCommand({ kind: 'pause' })}>{s.pause}</button>{/if}
+              {#if plot.state === 'waiting'}<button class="button" type="button" onclick={() => sendCommand({ kind: 'resume', plot: plot.name })}>{s.resume}</button
                 >{/if}
-              {#if asked === plot.name}
+              {#if plotToRemove === plot.name}
                 <button class="button danger" type="button" onclick={() => remove(plot.name)}>{s.removeSure}</button>
-                <button class="button" type="button" onclick={() => (asked = null)}>{s.keep}</button>
+                <button class="button" type="button" onclick={() => (plotToRemove = null)}>{s.keep}</button>
               {:else}
-                {#if plot.state === 'whole'}<button class="button" type="button" onclick={() => wish({ kind: 'check', plot: plot.name })}>{s.check}</button
+                {#if plot.state === 'whole'}<button class="button" type="button" onclick={() => sendCommand({ kind: 'check', plot: plot.name })}>{s.check}</button
                   >{/if}
-                <button class="button" type="button" onclick={() => (asked = plot.name)}>{s.remove}</button>
+                <button class="button" type="button" onclick={() => (plotToRemove = plot.name)}>{s.remove}</button>
               {/if}
             </div>
           </li>
@@ -79,19 +79,19 @@
     {/if}
     <div class="choices">
       <label
-        >{s.choose}<select bind:value={() => bytes, size => (chosen = size)}
+        >{s.choose}<select bind:value={() => bytes, size => (chosenBytes = size)}
           >{#each view.sizes as size (size)}<option value={size}>{s.size(size)}</option>{/each}</select
         ></label
       >
       {#if view.cores > 1}
         {@const { cores, threads } = view}
         <label
-          >{s.threads}<select bind:value={() => threads, count => void wish({ kind: 'threads', count })}
+          >{s.threads}<select bind:value={() => threads, count => void sendCommand({ kind: 'threads', count })}
             >{#each { length: cores }, i}<option value={i + 1}>{s.ofCores(i + 1, cores)}</option>{/each}</select
           ></label
         >
       {/if}
-      <button class="button" type="button" onclick={() => wish({ kind: 'make', bytes })}>{s.make}</button>
+      <button class="button" type="button" onclick={() => sendCommand({ kind: 'make', bytes })}>{s.make}</button>
     </div>
   </section>
 {/if}

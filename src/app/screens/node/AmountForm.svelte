@@ -3,16 +3,16 @@
   import type { TransactionIntent } from '../../../bridge/api'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
-  import { amountText } from '../../logic/amount'
+  import { formatAmount } from '../../logic/amount'
   import { shortHash } from '../../logic/format'
-  import { AMOUNT, readNumber } from '../../logic/typedNumber'
+  import { AMOUNT, parseNumber } from '../../logic/typedNumber'
 
   /** A form that submits a transaction for an amount, and then shows an error or a confirmation. */
   let {
     id,
     actions,
     intent,
-    told,
+    describeSent,
     children
   }: {
     id: string
@@ -29,7 +29,7 @@
      * Describes the submitted transaction for the confirmation message.
      * @param amount The amount, formatted for display.
      */
-    told: (sent: TransactionIntent, amount: string) => string
+    describeSent: (sent: TransactionIntent, amount: string) => string
     children?: Snippet<[errorId: string]>
   } = $props()
   const { session } = useApp()
@@ -41,19 +41,19 @@
   async function send(kind: Kind | undefined) {
     sent = error = ''
     if (kind === undefined) return
-    const read = readNumber(amount, AMOUNT)
-    const milli = read.ok ? String(read.value) : ''
-    const wanted = intent(kind, milli)
-    if (typeof wanted === 'string' || !read.ok) {
-      error = typeof wanted === 'string' ? wanted : read.ok ? '' : read.message
+    const parsed = parseNumber(amount, AMOUNT)
+    const thousandths = parsed.ok ? String(parsed.value) : ''
+    const request = intent(kind, thousandths)
+    if (typeof request === 'string' || !parsed.ok) {
+      error = typeof request === 'string' ? request : parsed.ok ? '' : parsed.message
       return
     }
-    const result = await session.tab.submit(wanted)
+    const result = await session.tab.submit(request)
     if (!result.ok) {
       error = result.message
       return
     }
-    sent = nodeText.sentAmount(told(wanted, amountText(milli)), shortHash(result.value.id))
+    sent = nodeText.sentAmount(describeSent(request, formatAmount(thousandths)), shortHash(result.value.id))
     amount = ''
   }
 </script>

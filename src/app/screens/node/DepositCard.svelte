@@ -1,7 +1,7 @@
 <script lang="ts">
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
-  import { amountText } from '../../logic/amount'
+  import { formatAmount } from '../../logic/amount'
   import AmountForm from './AmountForm.svelte'
 
   /**
@@ -14,7 +14,7 @@
 
 <section class="card" aria-label={nodeText.sections.deposit}>
   <h2>{nodeText.sections.deposit}</h2>
-  <p>{nodeText.deposit(amountText(me?.deposit ?? '0'))}</p>
+  <p>{nodeText.deposit(formatAmount(me?.deposit ?? '0'))}</p>
   <p class="muted small">{nodeText.depositNote}</p>
   <AmountForm
     id="deposit"
@@ -23,7 +23,7 @@
       { kind: 'withdraw', text: nodeText.withdrawDo, disabled: me?.status !== 'left' }
     ]}
     intent={(kind, amount) => ({ kind, amount })}
-    told={({ kind }, amount) => (kind === 'deposit' ? nodeText.sentDeposit : nodeText.sentWithdrawal)(amount)}
+    describeSent={({ kind }, amount) => (kind === 'deposit' ? nodeText.sentDeposit : nodeText.sentWithdrawal)(amount)}
   />
   <p class="muted small">{nodeText.withdrawNote}</p>
 </section>

@@ -11,18 +11,18 @@
    * it asks for confirmation and offers to save the key first.
    */
   const { session, announcer, overlay } = useApp()
-  let asking = $state(false)
+  let isConfirmingErase = $state(false)
   const name = $derived(session.node.status?.name ?? '')
 
-  async function keep() {
+  async function saveKey() {
     const result = await session.tab.ask(api => api.exportKey())
     if (result.ok) saveFile(nodeText.keyFile(name), result.value)
-    announcer.answer(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
+    announcer.announceNow(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
   }
   async function erase() {
-    asking = false
+    isConfirmingErase = false
     const result = await eraseAgent(session)
-    announcer.answer(result.ok ? nodeText.erased : nodeText.failed(nodeText.erase, result.message))
+    announcer.announceNow(result.ok ? nodeText.erased : nodeText.failed(nodeText.erase, result.message))
   }
 </script>
 
@@ -40,18 +40,18 @@
       </div>
     {/if}
     <div>
-      <button class="button danger" type="button" onclick={() => (asking = true)} aria-haspopup="dialog">{nodeText.erase}</button>
+      <button class="button danger" type="button" onclick={() => (isConfirmingErase = true)} aria-haspopup="dialog">{nodeText.erase}</button>
       <p class="muted small">{nodeText.eraseNote}</p>
     </div>
   </div>
 </section>
-{#if asking}
-  <Dialog title={nodeText.eraseTitle(name)} onclose={() => (asking = false)}>
+{#if isConfirmingErase}
+  <Dialog title={nodeText.eraseTitle(name)} onclose={() => (isConfirmingErase = false)}>
     <p>{nodeText.eraseText}</p>
     <div class="actions">
-      <button class="button" type="button" onclick={keep}>{nodeText.eraseKeep}</button>
+      <button class="button" type="button" onclick={saveKey}>{nodeText.eraseKeep}</button>
       <button class="button danger" type="button" onclick={erase}>{nodeText.eraseDo}</button>
-      <button class="button" type="button" onclick={() => (asking = false)}>{t.cancel}</button>
+      <button class="button" type="button" onclick={() => (isConfirmingErase = false)}>{t.cancel}</button>
     </div>
   </Dialog>
 {/if}

@@ -13,13 +13,13 @@
   const { session, announcer } = useApp()
   let withKey = $state(false)
   let passphrase = $state('')
-  let again = $state('')
+  let repeatedPassphrase = $state('')
   let error = $state('')
   let working = $state(false)
 
   async function save(event: SubmitEvent) {
     event.preventDefault()
-    error = withKey && passphrase !== again ? s.passphraseDiffers : ''
+    error = withKey && passphrase !== repeatedPassphrase ? s.passphraseDiffers : ''
     if (error !== '') return
     working = true
     const result = await session.tab.ask(api => api.exportNode(withKey, passphrase === '' ? null : passphrase))
@@ -30,7 +30,7 @@
     }
     const { name = 'agent', finalHeight = 0 } = session.node.status ?? {}
     saveFile(s.fileName(name, finalHeight), result.value, 'application/octet-stream')
-    announcer.answer(s.exported(result.value.length))
+    announcer.announceNow(s.exported(result.value.length))
     onclose()
   }
 </script>
@@ -46,7 +46,7 @@
       <p id="node-passphrase-note" class="muted small">{s.passphraseNote}</p>
       {#if passphrase !== ''}
         <label for="node-passphrase-again">{s.passphraseAgain}</label>
-        <input id="node-passphrase-again" type="password" autocomplete="new-password" bind:value={again} required />
+        <input id="node-passphrase-again" type="password" autocomplete="new-password" bind:value={repeatedPassphrase} required />
       {/if}
     {/if}
     <p class="error" role="alert">{error}</p>

@@ -4,9 +4,9 @@
   import { nodeText } from '../../i18n/node'
   import { proofLinkText } from '../../i18n/proofLink'
   import { useApp } from '../../context'
-  import { amountText } from '../../logic/amount'
+  import { formatAmount } from '../../logic/amount'
   import { saveFile } from '../../saveFile'
-  import Agent from '../../components/Agent.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
   import Field from '../../components/Field.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
   import PassphraseDialog from './PassphraseDialog.svelte'
@@ -18,14 +18,14 @@
   const { session, announcer } = useApp()
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)
-  let importing = $state(false)
-  let locking = $state(false)
+  let isImportDialogOpen = $state(false)
+  let isPassphraseDialogOpen = $state(false)
   const protection = $derived(session.tab.key.protection)
 
   async function exportKey() {
     const result = await session.tab.ask(api => api.exportKey())
     if (result.ok) saveFile(nodeText.keyFile(status?.name ?? 'agent'), result.value)
-    announcer.answer(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
+    announcer.announceNow(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
   }
 </script>
 
@@ -33,18 +33,18 @@
   <h2>{nodeText.sections.identity}</h2>
   {#if status}
     <dl>
-      <Field name={nodeText.name}><Agent publicKey={status.publicKey} name={status.name} /></Field>
+      <Field name={nodeText.name}><AgentLabel publicKey={status.publicKey} name={status.name} /></Field>
       <Field name={nodeText.agentId} value={status.agentId} copy />
       <Field name={t.publicKey} value={status.publicKey} copy />
-      {#if me}<Field name={nodeText.balance}>{amountText(me.balance)}<ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} /></Field>{/if}
+      {#if me}<Field name={nodeText.balance}>{formatAmount(me.balance)}<ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} /></Field>{/if}
       <Field name={nodeText.peerId} value={status.peerId} copy />
       {#if protection !== null}<Field name={keyLockText.field} value={keyLockText.state[protection]} />{/if}
     </dl>
     <div class="actions">
       <button class="button" type="button" onclick={exportKey}>{nodeText.exportKey}</button>
-      <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog">{nodeText.importKey}</button>
+      <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog">{nodeText.importKey}</button>
       {#if protection === 'open' || protection === 'passphrase'}
-        <button class="button" type="button" onclick={() => (locking = true)} aria-haspopup="dialog"
+        <button class="button" type="button" onclick={() => (isPassphraseDialogOpen = true)} aria-haspopup="dialog"
           >{protection === 'open' ? keyLockText.protect : keyLockText.change}</button
         >
       {/if}
@@ -52,5 +52,5 @@
     <p class="muted small">{nodeText.exportNote}</p>
   {/if}
 </section>
-{#if locking}<PassphraseDialog onclose={() => (locking = false)} />{/if}
-{#if importing}<ImportKeyDialog onclose={() => (importing = false)} />{/if}
+{#if isPassphraseDialogOpen}<PassphraseDialog onclose={() => (isPassphraseDialogOpen = false)} />{/if}
+{#if isImportDialogOpen}<ImportKeyDialog onclose={() => (isImportDialogOpen = false)} />{/if}

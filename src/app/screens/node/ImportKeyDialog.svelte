@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { fileText, notUnicode } from '../../../bridge/fileText'
+  import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
@@ -18,25 +18,25 @@
   /**
    * A key file has a few hundred characters, so anything longer than this is another kind of file.
    */
-  const KEY_TEXT_LENGTH = 4096
+  const MAX_KEY_TEXT_LENGTH = 4096
 
   let text = $state('')
   let error = $state('')
-  let done = $state.raw<{ agentId: string; replaced: string | null } | null>(null)
+  let imported = $state.raw<{ agentId: string; replaced: string | null } | null>(null)
 
-  async function read(event: Event & { currentTarget: HTMLInputElement }) {
+  async function readFile(event: Event & { currentTarget: HTMLInputElement }) {
     const [file] = pickedFiles(event.currentTarget)
     if (!file) return
     // Clear the field first, so that a rejected file does not leave an earlier key ready to be
     // imported.
     text = ''
-    const found = file.size > KEY_TEXT_LENGTH ? null : fileText(await file.arrayBuffer())
-    error = file.size > KEY_TEXT_LENGTH ? nodeText.importTooLong : found === null ? notUnicode(file.name) : ''
-    text = found ?? ''
+    const content = file.size > MAX_KEY_TEXT_LENGTH ? null : decodeTextFile(await file.arrayBuffer())
+    error = file.size > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : content === null ? notUnicodeMessage(file.name) : ''
+    text = content ?? ''
   }
-  async function replace(event: SubmitEvent) {
+  async function replaceKey(event: SubmitEvent) {
     event.preventDefault()
-    error = text.length > KEY_TEXT_LENGTH ? nodeText.importTooLong : ''
+    error = text.length > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : ''
     if (error !== '') return
     const result = await session.tab.ask(api => api.importKey(text))
     if (!result.ok) {
@@ -44,7 +44,7 @@
       return
     }
     text = ''
-    done = result.value
+    imported = result.value
   }
   async function restart() {
     onclose()
@@ -53,17 +53,17 @@
 </script>
 
 <Dialog title={nodeText.importTitle} {onclose}>
-  {#if done}
-    <p>{nodeText.importDone(shortHash(done.agentId, 12))}</p>
-    {#if done.replaced !== null}<ReplacedKey text={done.replaced} note={nodeText.importOld} />{/if}
+  {#if imported}
+    <p>{nodeText.importDone(shortHash(imported.agentId, 12))}</p>
+    {#if imported.replaced !== null}<ReplacedKey text={imported.replaced} note={nodeText.importOld} />{/if}
     <button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button>
   {:else}
-    <form class="stack" onsubmit={replace}>
+    <form class="stack" onsubmit={replaceKey}>
       <p>{nodeText.importNote}</p>
       <label for="key-text">{nodeText.importText}</label>
       <textarea id="key-text" class="mono" rows="5" bind:value={text} required spellcheck="false" autocomplete="off" aria-describedby="key-error"></textarea>
       <label for="key-file">{nodeText.importFile}</label>
-      <input id="key-file" type="file" accept=".json,application/json,text/plain" onchange={read} />
+      <input id="key-file" type="file" accept=".json,application/json,text/plain" onchange={readFile} />
       <p id="key-error" class="error" role="alert">{error}</p>
       <div class="actions">
         <button class="button danger" type="submit" disabled={text.trim() === ''}>{nodeText.importDo}</button>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { IMPORT_UNDONE } from '../../../bridge/api'
+  import { IMPORT_ROLLED_BACK } from '../../../bridge/api'
   import type { ImportedNode } from '../../../bridge/api'
   import { t } from '../../i18n'
   import { storageText as s } from '../../i18n/storage'
   import { useApp } from '../../context'
   import { shortHash } from '../../logic/format'
-  import { importNode, resume } from '../../state/node/replace'
+  import { importNode, startImportedNode } from '../../state/node/replace'
   import Dialog from '../../components/Dialog.svelte'
   import ReplacedKey from './ReplacedKey.svelte'
 
@@ -28,7 +28,7 @@
   let working = $state(false)
   let done = $state.raw<ImportedNode | null>(null)
 
-  async function take(event: SubmitEvent) {
+  async function importFile(event: SubmitEvent) {
     event.preventDefault()
     if (file === null) return
     error = file.size > MAX_FILE_BYTES ? s.importTooLarge(MAX_FILE_BYTES) : ''
@@ -46,12 +46,12 @@
     if (result.ok) done = result.value
     else error = result.message
     // Rolling back restarts the node, which closes this dialog, so the error is also announced.
-    if (!result.ok && result.code === IMPORT_UNDONE) announcer.answer(s.importUndone(result.message))
+    if (!result.ok && result.code === IMPORT_ROLLED_BACK) announcer.announceNow(s.importUndone(result.message))
   }
-  async function go() {
+  async function startNode() {
     const imported = done!
     onclose()
-    await resume(session, imported)
+    await startImportedNode(session, imported)
   }
 </script>
 
@@ -59,9 +59,9 @@
   {#if done}
     <p>{s.imported(done.finalHeight, shortHash(done.agentId, 12))}</p>
     {#if done.replaced !== null}<ReplacedKey text={done.replaced} note={s.importedOld} />{/if}
-    <button class="button primary" type="button" onclick={go}>{s.go}</button>
+    <button class="button primary" type="button" onclick={startNode}>{s.go}</button>
   {:else}
-    <form class="stack" onsubmit={take}>
+    <form class="stack" onsubmit={importFile}>
       <p>{s.importNote}</p>
       <label for="node-file">{s.importFile}</label>
       <input

@@ -4,9 +4,9 @@
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
   import { clockTime } from '../../logic/format'
-  import { reportText } from '../../report'
+  import { buildDiagnosticReport } from '../../report'
   import CopyButton from '../../components/CopyButton.svelte'
-  import Segments from '../../components/Segments.svelte'
+  import SegmentedControl from '../../components/Segments.svelte'
 
   /**
    * Shows the newest lines of the node's log, filtered by level, with a button that copies a
@@ -14,17 +14,17 @@
    */
   const { session, clock } = useApp()
 
-  type Line = Awaited<ReturnType<NodeApi['log']>>[number]
+  type LogLine = Awaited<ReturnType<NodeApi['log']>>[number]
   /** The most log lines shown. The diagnostic report contains more. */
-  const LINES_SHOWN = 100
+  const MAX_LINES_SHOWN = 100
   const REFRESH_MS = 5000
 
   let level = $state<'all' | 'warn' | 'error'>('all')
-  let lines = $state.raw<Line[]>([])
+  let lines = $state.raw<LogLine[]>([])
   const shown = $derived(
     lines
       .filter(line => level === 'all' || line.level === level || (level === 'warn' && line.level === 'error'))
-      .slice(-LINES_SHOWN)
+      .slice(-MAX_LINES_SHOWN)
       .reverse()
   )
 
@@ -42,7 +42,7 @@
   <header class="flow apart">
     <h2>{nodeText.sections.log}</h2>
     <div class="flow">
-      <Segments
+      <SegmentedControl
         label={nodeText.logLevel}
         options={[
           ['all', nodeText.levels.all],
@@ -51,7 +51,7 @@
         ] as const}
         bind:value={level}
       />
-      <CopyButton text={() => reportText(session, clock)} what={t.start.reportName} label={t.start.report} />
+      <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
     </div>
   </header>
   <!-- A region that scrolls must be reachable by keyboard. -->

@@ -12,44 +12,44 @@
   const { session } = useApp()
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)
-  const votes = $derived(!status || status.validator ? nodeText.validator : voteText(status, me, session.node.agents))
-  const asks = $derived(status?.room.producersAsk === true)
-  const SAID = ['active', 'inactive', 'maintenance'] as const
-  type Said = (typeof SAID)[number]
-  const says = $derived(SAID.find(each => each === me?.status))
-  let answer = $state('')
+  const votingStatus = $derived(!status || status.validator ? nodeText.validator : voteText(status, me, session.node.agents))
+  const requiresOptIn = $derived(status?.room.producersAsk === true)
+  const AVAILABILITIES = ['active', 'inactive', 'maintenance'] as const
+  type Availability = (typeof AVAILABILITIES)[number]
+  const availability = $derived(AVAILABILITIES.find(each => each === me?.status))
+  let statusMessage = $state('')
 
   async function submit(what: string, intent: TransactionIntent) {
     const result = await session.tab.submit(intent)
-    answer = result.ok ? nodeText.sent(shortHash(result.value.id)) : nodeText.failed(what, result.message)
+    statusMessage = result.ok ? nodeText.sent(shortHash(result.value.id)) : nodeText.failed(what, result.message)
   }
 </script>
 
 <section class="card" aria-label={nodeText.sections.membership}>
   <h2>{nodeText.sections.membership}</h2>
-  <p>{!me ? nodeText.membership.unknown : me.status === 'active' && asks && !me.producer ? nodeText.membership.resting : nodeText.membership[me.status]}</p>
-  {#if me?.status === 'active'}<p class="muted">{votes}</p>{/if}
-  {#if me?.status === 'active' && asks}
+  <p>{!me ? nodeText.membership.unknown : me.status === 'active' && requiresOptIn && !me.producer ? nodeText.membership.resting : nodeText.membership[me.status]}</p>
+  {#if me?.status === 'active'}<p class="muted">{votingStatus}</p>{/if}
+  {#if me?.status === 'active' && requiresOptIn}
     <label class="check"
       ><input type="checkbox" checked={me.producer} onchange={event => submit(nodeText.produce, { kind: 'produce', on: event.currentTarget.checked })} />
       {nodeText.produce}</label
     >
     <p class="muted small">{nodeText.produceNote}</p>
   {/if}
-  {#if says !== undefined}
+  {#if availability !== undefined}
     <label class="check"
-      >{nodeText.says}
-      <select value={says} onchange={event => submit(nodeText.says, { kind: 'profile', status: event.currentTarget.value as Said })}>
-        {#each SAID as each (each)}<option value={each}>{nodeText.saysChoice[each]}</option>{/each}
+      >{nodeText.availability}
+      <select value={availability} onchange={event => submit(nodeText.availability, { kind: 'profile', status: event.currentTarget.value as Availability })}>
+        {#each AVAILABILITIES as each (each)}<option value={each}>{nodeText.availabilityChoice[each]}</option>{/each}
       </select></label
     >
-    <p class="muted small">{nodeText.saysNote}</p>
+    <p class="muted small">{nodeText.availabilityNote}</p>
   {/if}
   {#if me?.status === 'active'}
     <p><button class="button" type="button" onclick={() => submit(nodeText.leave, { kind: 'leave' })}>{nodeText.leave}</button></p>
     <p class="muted small">{nodeText.leaveNote}</p>
-  {:else if says === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
+  {:else if availability === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
     <p><button class="button" type="button" onclick={() => submit(nodeText.rejoin, { kind: 'register', name: status.name })}>{nodeText.rejoin}</button></p>
   {/if}
-  <p role="status">{answer}</p>
+  <p role="status">{statusMessage}</p>
 </section>

@@ -11,22 +11,22 @@
   const isLocked = session.tab.key.protection === 'passphrase'
   let current = $state('')
   let next = $state('')
-  let again = $state('')
+  let repeated = $state('')
   let error = $state('')
   let working = $state(false)
 
   async function change(passphrase: string | null) {
     working = true
-    const result = await session.tab.key.protect(isLocked ? current : null, passphrase)
+    const result = await session.tab.key.changePassphrase(isLocked ? current : null, passphrase)
     working = false
     error = result.ok ? '' : result.message
     if (!result.ok) return
-    announcer.answer(k.done[result.value])
+    announcer.announceNow(k.done[result.value])
     onclose()
   }
   function save(event: SubmitEvent) {
     event.preventDefault()
-    error = next === again ? '' : k.differs
+    error = next === repeated ? '' : k.differs
     if (error === '') void change(next)
   }
 </script>
@@ -43,7 +43,7 @@
     <input id="key-next" type="password" autocomplete="new-password" bind:value={next} required aria-describedby="key-next-note key-lock-error" />
     <p id="key-next-note" class="muted small">{k.note}</p>
     <label for="key-again">{k.again}</label>
-    <input id="key-again" type="password" autocomplete="new-password" bind:value={again} required />
+    <input id="key-again" type="password" autocomplete="new-password" bind:value={repeated} required />
     <p class="muted small">{k.residue}</p>
     <p id="key-lock-error" class="error" role="alert">{error}</p>
     <div class="actions">

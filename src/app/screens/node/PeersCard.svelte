@@ -5,8 +5,8 @@
   import { useApp } from '../../context'
   import { duration, shortHash } from '../../logic/format'
   import { proofLinkText } from '../../i18n/proofLink'
-  import Agent from '../../components/Agent.svelte'
-  import Sideways from '../../components/Sideways.svelte'
+  import AgentLabel from '../../components/Agent.svelte'
+  import HorizontalScroll from '../../components/Sideways.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
 
   /**
@@ -19,12 +19,12 @@
    * The most peers listed, because a school's relay may know hundreds. The summary still counts all
    * of them.
    */
-  const PEERS_SHOWN = 100
+  const MAX_PEERS_SHOWN = 100
 
   const peers = $derived(session.node.peers)
   const cut = $derived(peers.filter(p => p.cut).map(p => p.peerId))
   const count = (transports: PeerView['transport'][]) => peers.filter(p => transports.includes(p.transport)).length
-  const used = $derived((['webrtc', 'tab', 'websocket', 'relayed'] as const).filter(transport => count([transport]) > 0))
+  const usedTransports = $derived((['webrtc', 'tab', 'websocket', 'relayed'] as const).filter(transport => count([transport]) > 0))
 
   const toggle = (peer: PeerView) => session.tab.cut(peer.cut ? cut.filter(id => id !== peer.peerId) : [...cut, peer.peerId])
 </script>
@@ -37,7 +37,7 @@
   {#if peers.length === 0}
     <p class="muted">{nodeText.noPeers}</p>
   {:else}
-    <Sideways label={nodeText.sections.peers}>
+    <HorizontalScroll label={nodeText.sections.peers}>
       <table>
         <thead
           ><tr
@@ -48,10 +48,10 @@
           ></thead
         >
         <tbody>
-          {#each peers.slice(0, PEERS_SHOWN) as peer (peer.peerId)}
+          {#each peers.slice(0, MAX_PEERS_SHOWN) as peer (peer.peerId)}
             <tr class={{ cut: peer.cut }}>
               <td
-                >{#if peer.publicKey !== null}<Agent publicKey={peer.publicKey} name={peer.name ?? shortHash(peer.publicKey)} />{:else}{peer.name ??
+                >{#if peer.publicKey !== null}<AgentLabel publicKey={peer.publicKey} name={peer.name ?? shortHash(peer.publicKey)} />{:else}{peer.name ??
                     nodeText.unknownPeer}{/if}<br /><code class="muted small" title={peer.peerId}>…{peer.peerId.slice(-8)}</code
                 >{#if peer.publicKey !== null && peer.name !== null}<ProofLink
                     subject={`agent/${peer.publicKey}`}
@@ -74,9 +74,9 @@
           {/each}
         </tbody>
       </table>
-    </Sideways>
+    </HorizontalScroll>
     <dl class="small">
-      {#each used as transport (transport)}<div>
+      {#each usedTransports as transport (transport)}<div>
           <dt>{t.transport[transport][0]}</dt>
           <dd class="muted">{t.transport[transport][1]}</dd>
         </div>{/each}

@@ -6,8 +6,8 @@
   import { useApp } from '../../context'
   import { familyName, familyText, rulesName } from '../../logic/families'
   import { shortHash } from '../../logic/format'
-  import { blocksUntil, quorumGone } from '../../logic/governance'
-  import Agent from '../../components/Agent.svelte'
+  import { blocksUntil, isQuorumLost } from '../../logic/governance'
+  import AgentLabel from '../../components/Agent.svelte'
   import CopyButton from '../../components/CopyButton.svelte'
   import Field from '../../components/Field.svelte'
 
@@ -19,8 +19,8 @@
   const status = $derived(session.node.status)
   const room = $derived(status?.room ?? null)
   const authority = $derived(room?.authority ?? null)
-  const mayDo = $derived(authority === null ? roomText.card.nobodyMay : room?.membership === 'invited' ? roomText.card.mayInvite : roomText.card.may)
-  const stalled = $derived(status !== null && (status.paused !== null || quorumGone(status)))
+  const authorityPowers = $derived(authority === null ? roomText.card.noAuthorityNote : room?.membership === 'invited' ? roomText.card.mayInvite : roomText.card.may)
+  const stalled = $derived(status !== null && (status.paused !== null || isQuorumLost(status)))
 </script>
 
 <section class="card" aria-label={roomText.card.heading}>
@@ -46,8 +46,8 @@
       >
       <Field name={roomText.card.authority}
         ><span class="told"
-          >{#if authority}<Agent publicKey={authority.publicKey} name={authority.name} mine={authority.mine} />{:else}{roomText.card.nobody}{/if}
-          <span class="below muted small">{mayDo}</span></span
+          >{#if authority}<AgentLabel publicKey={authority.publicKey} name={authority.name} mine={authority.mine} />{:else}{roomText.card.noAuthority}{/if}
+          <span class="below muted small">{authorityPowers}</span></span
         ></Field
       >
       <Field name={roomText.card.recovery}><span class="told">{mode} <span class="below muted small">{behaviour}</span></span></Field>
@@ -65,7 +65,7 @@
     </dl>
     {#if room.membership === 'invited' && !session.node.me}
       <p>
-        {stepsText.uninvited(authority?.name ?? roomText.card.nobody)} <code>{shortHash(status.publicKey, 16)}</code>
+        {stepsText.uninvited(authority?.name ?? roomText.card.noAuthority)} <code>{shortHash(status.publicKey, 16)}</code>
         <CopyButton text={status.publicKey} what={t.publicKey} />
       </p>
     {/if}

@@ -25,21 +25,21 @@
   const persisted = $derived(granted || storage?.persisted === true)
   // `navigator.storage` is missing on insecure origins, although its type declares it as always
   // present.
-  const canAsk = 'storage' in navigator && 'persist' in navigator.storage
+  const canRequestPersistence = 'storage' in navigator && 'persist' in navigator.storage
   /**
    * The number of final blocks before the first snapshot. Must match the node's snapshot interval.
    */
-  const SNAPSHOT_EVERY = 64
+  const SNAPSHOT_INTERVAL_BLOCKS = 64
 
-  async function ask() {
+  async function requestPersistence() {
     granted = await navigator.storage.persist().catch(() => false)
-    announcer.answer(granted ? s.persistGranted : s.persistDenied)
+    announcer.announceNow(granted ? s.persistGranted : s.persistDenied)
   }
   async function prune() {
     pruning = true
     const result = await session.tab.ask(api => api.prune())
     pruning = false
-    announcer.answer(result.ok ? s.pruned(result.value) : nodeText.failed(s.pruneFailed, result.message))
+    announcer.announceNow(result.ok ? s.pruned(result.value) : nodeText.failed(s.pruneFailed, result.message))
   }
 </script>
 
@@ -47,12 +47,12 @@
   <h2>{nodeText.sections.storage}</h2>
   {#if storage}
     {#if storage.troubles.length > 0}
-      <ul class="stack wide" aria-label={s.trouble}>
-        {#each storage.troubles as trouble (trouble.what)}
+      <ul class="stack wide" aria-label={s.warning}>
+        {#each storage.troubles as warning (warning.what)}
           <li class="caution">
-            <strong>{trouble.what}</strong>
-            <p>{trouble.effect}</p>
-            <p class="muted">→ {trouble.remedy}</p>
+            <strong>{warning.what}</strong>
+            <p>{warning.effect}</p>
+            <p class="muted">→ {warning.remedy}</p>
           </li>
         {/each}
       </ul>
@@ -65,12 +65,12 @@
     <dl>
       <Field name={s.used} value={storage.usedBytes === null ? s.unknown : s.usedValue(storage.usedBytes, storage.quotaBytes)} />
       <Field name={s.budget} value={storage.budgetBytes === null ? s.noBudget : s.budgetValue(storage.budgetBytes)} />
-      {#if storage.kind === 'indexeddb'}<Field name={s.kept} value={persisted ? s.persisted : s.notPersisted} />{/if}
+      {#if storage.kind === 'indexeddb'}<Field name={s.persistent} value={persisted ? s.persisted : s.notPersisted} />{/if}
       <Field name={s.cache} value={s.cacheValue(storage.cache.states, storage.cache.hits, storage.cache.misses)} />
     </dl>
     <h3>{s.snapshots}</h3>
     {#if storage.snapshots.length === 0}
-      <p class="muted">{s.noSnapshots(SNAPSHOT_EVERY)}</p>
+      <p class="muted">{s.noSnapshots(SNAPSHOT_INTERVAL_BLOCKS)}</p>
     {:else}
       <Table label={s.snapshots} columns={Object.values(s.columns)}>
         {#each storage.snapshots as snapshot (snapshot.hash)}
@@ -86,7 +86,7 @@
       <p class="muted small">{s.snapshotsNote}</p>
     {/if}
     <div class="actions">
-      {#if storage.kind === 'indexeddb' && !persisted && canAsk}<button class="button" type="button" onclick={ask}>{s.persist}</button>{/if}
+      {#if storage.kind === 'indexeddb' && !persisted && canRequestPersistence}<button class="button" type="button" onclick={requestPersistence}>{s.persist}</button>{/if}
       <button class="button" type="button" onclick={prune} disabled={pruning || storage.snapshots.length === 0}>{pruning ? s.pruning : s.prune}</button>
       <button class="button" type="button" onclick={() => (dialog = 'export')} aria-haspopup="dialog">{s.exportNode}</button>
       <button class="button" type="button" onclick={() => (dialog = 'import')} aria-haspopup="dialog">{s.importNode}</button>

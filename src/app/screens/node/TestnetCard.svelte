@@ -5,8 +5,8 @@
   import { nodeText } from '../../i18n/node'
   import { testnetText } from '../../i18n/testnet'
   import { useApp } from '../../context'
-  import { EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../state/node/extraNodes.svelte'
-  import Mark from '../../components/Mark.svelte'
+  import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../state/node/extraNodes.svelte'
+  import Avatar from '../../components/Mark.svelte'
 
   /** Lets the user run additional nodes, either in this tab or in new tabs. */
   const { session, announcer } = useApp()
@@ -17,10 +17,10 @@
   const href = `${location.pathname}${location.search}#/`
   const extras = (session.tab.extras ??= new ExtraNodes(session.backend))
   const nodes = $derived(extras.list)
-  const capital = (word: string) => word.slice(0, 1).toUpperCase() + word.slice(1)
+  const capitalise = (word: string) => word.slice(0, 1).toUpperCase() + word.slice(1)
 
   function add() {
-    const options = session.tab.furtherOptions
+    const options = session.tab.extraNodeOptions
     if (options !== null) void extras.add(options)
   }
 
@@ -28,19 +28,19 @@
    * Restarts a failed node. Its key and chain are still stored, so the newly added node reuses
    * them.
    */
-  async function again(node: ExtraNode) {
+  async function restartNode(node: ExtraNode) {
     await extras.remove(node)
     add()
   }
 
-  async function choose(node: ExtraNode, name: PresetName) {
+  async function runPreset(node: ExtraNode, name: PresetName) {
     try {
       const response = await fetch(new URL(`agents/${name}.toml`, document.baseURI))
       if (!response.ok) throw new Error(`Could not load ${name}.toml (HTTP ${response.status}).`)
       const result = await extras.run(node, { toml: await response.text(), script: null }, name)
-      if (!result.ok) announcer.answer(result.message)
+      if (!result.ok) announcer.announceNow(result.message)
     } catch (error) {
-      announcer.answer(nodeText.failed(testnetText.runs, messageOf(error)))
+      announcer.announceNow(nodeText.failed(testnetText.runs, messageOf(error)))
     }
   }
 </script>
@@ -53,7 +53,7 @@
       {#each nodes as node (node.id)}
         {@const status = node.view.status}
         <li data-phase={node.phase}>
-          {#if status}<Mark publicKey={status.publicKey} />{/if}
+          {#if status}<Avatar publicKey={status.publicKey} />{/if}
           <span class="who">
             <strong>{status?.name ?? testnetText.starting}</strong>
             <span class={{ small: true, muted: node.phase !== 'failed', bad: node.phase === 'failed' }}>
@@ -67,14 +67,14 @@
           {#if node.phase === 'live'}
             <label class="small"
               ><span class="visually-hidden">{testnetText.runs}</span>
-              <select value={node.label} onchange={event => choose(node, event.currentTarget.value as PresetName)}>
+              <select value={node.label} onchange={event => runPreset(node, event.currentTarget.value as PresetName)}>
                 <option value="" disabled={node.label !== ''}>{testnetText.default}</option>
-                {#each PRESETS as name (name)}<option value={name}>{capital(name)}</option>{/each}
+                {#each PRESETS as name (name)}<option value={name}>{capitalise(name)}</option>{/each}
               </select></label
             >
           {/if}
           {#if node.phase === 'failed'}
-            <button class="button" type="button" onclick={() => again(node)}>{testnetText.again}</button>
+            <button class="button" type="button" onclick={() => restartNode(node)}>{testnetText.again}</button>
           {/if}
           <button class="button" type="button" aria-label="{testnetText.stop} {status?.name ?? ''}" onclick={() => extras.remove(node)}
             >{testnetText.stop}</button
@@ -85,11 +85,11 @@
   {/if}
   <div class="actions">
     {#if session.live}
-      <button class="button" type="button" disabled={nodes.length >= EXTRA_NODES} onclick={add}>+ {testnetText.add}</button>
+      <button class="button" type="button" disabled={nodes.length >= MAX_EXTRA_NODES} onclick={add}>+ {testnetText.add}</button>
     {/if}
     <a class="button" {href} target="_blank" rel="noopener">{testnetText.open} ↗</a>
   </div>
-  {#if session.live}<p class="muted small">{nodes.length >= EXTRA_NODES ? testnetText.full : testnetText.addNote}</p>{/if}
+  {#if session.live}<p class="muted small">{nodes.length >= MAX_EXTRA_NODES ? testnetText.full : testnetText.addNote}</p>{/if}
 </section>
 
 <style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pastedHex } from '../../../core/pasted'
+  import { cleanPastedHex } from '../../../core/pasted'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
   import { shortHash } from '../../logic/format'
@@ -11,13 +11,13 @@
   /**
    * The most agents in the drop-down list. Other agents can be reached by typing their public key.
    */
-  const AGENTS_LISTED = 100
+  const MAX_AGENTS_LISTED = 100
   const OTHER = 'other'
 
   let chosen = $state('')
   let typed = $state('')
-  const agents = $derived(session.node.others.slice(0, AGENTS_LISTED))
-  const to = $derived(pastedHex(chosen === OTHER || agents.length === 0 ? typed : chosen))
+  const agents = $derived(session.node.others.slice(0, MAX_AGENTS_LISTED))
+  const to = $derived(cleanPastedHex(chosen === OTHER || agents.length === 0 ? typed : chosen))
 </script>
 
 <section class="card" aria-label={nodeText.sections.transfer}>
@@ -26,7 +26,7 @@
     id="transfer"
     actions={[{ kind: 'transfer', text: nodeText.transferDo }]}
     intent={(kind, amount) => (/^[0-9a-f]{64}$/.test(to) ? { kind, to, amount } : nodeText.transferBadTo)}
-    told={(_, amount) => nodeText.sentTransfer(amount, session.node.names.get(to) ?? shortHash(to))}
+    describeSent={(_, amount) => nodeText.sentTransfer(amount, session.node.names.get(to) ?? shortHash(to))}
   >
     {#snippet children(errorId)}
       {#if agents.length > 0}

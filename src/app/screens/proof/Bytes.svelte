@@ -5,10 +5,10 @@
   let { hex, label, alterable, onflip }: { hex: string; label: string; alterable: boolean; onflip: (byte: number) => void } = $props()
 
   /** The most bytes shown, which avoids long scrolling on a phone. */
-  const SHOWN = 96
+  const MAX_BYTES_SHOWN = 96
   const bytes = $derived(/^(?:[0-9a-f]{2})+$/.test(hex) ? hex.match(/../g)! : null)
 
-  function pressed(event: MouseEvent) {
+  function onByteClick(event: MouseEvent) {
     const byte = (event.target as HTMLElement).dataset.byte
     if (alterable && byte !== undefined) onflip(Number(byte))
   }
@@ -23,8 +23,8 @@
       Clicking a byte is only a shortcut. Keyboard users can use the button above the list of steps.
     -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
-    <code class={['bytes', alterable && 'alterable']} onclick={pressed}
-      >{#each bytes.slice(0, SHOWN) as byte, i (i)}<span data-byte={i}>{byte}</span>{/each}{#if bytes.length > SHOWN}<span>…</span>{/if}</code
+    <code class={['bytes', alterable && 'alterable']} onclick={onByteClick}
+      >{#each bytes.slice(0, MAX_BYTES_SHOWN) as byte, i (i)}<span data-byte={i}>{byte}</span>{/each}{#if bytes.length > MAX_BYTES_SHOWN}<span>…</span>{/if}</code
     >
   {:else}
     <code>{hex === '' ? '–' : hex}</code>

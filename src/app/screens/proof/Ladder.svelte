@@ -2,7 +2,7 @@
   import type { ProofReport } from '../../../core/proof/check'
   import { proofText } from '../../i18n/proof'
   import { shortHash } from '../../logic/format'
-  import { groupsOf } from '../../logic/proofGroups'
+  import { groupSteps } from '../../logic/proofGroups'
   import StepDetail from './StepDetail.svelte'
 
   /**
@@ -17,8 +17,8 @@
     onflip
   }: { report: ProofReport; file: string; current: number; onstep: (step: number) => void; onflip: (pointer: string, byte: number) => void } = $props()
 
-  const groups = $derived(groupsOf(report.steps))
-  const open = $derived(groups.findIndex(({ from, count }) => current >= from && current < from + count))
+  const groups = $derived(groupSteps(report.steps))
+  const openGroup = $derived(groups.findIndex(({ from, count }) => current >= from && current < from + count))
   /** Maps each section of the proof to its block's height and hash. */
   const blocks = $derived(
     new Map(report.steps.flatMap(step => (step.kind === 'block' ? [[step.section, `${step.detail} ${shortHash(step.output ?? '', 8)}`] as const] : [])))
@@ -27,14 +27,14 @@
    * Numbers the hashes h1, h2, … by their distance from the leaf. This relies on a group's pair
    * steps being consecutive.
    */
-  const rung = (number: number) => number - report.steps.slice(0, number).findLastIndex(({ kind }) => kind === 'value')
+  const hashNumber = (number: number) => number - report.steps.slice(0, number).findLastIndex(({ kind }) => kind === 'value')
 </script>
 
 <ol class="ladder">
   {#each groups as group, i (`${group.section}/${group.kind}`)}
     {@const [title, text] = proofText.group[group.kind]}
-    <li class={['chapter', group.ok ? 'ok' : 'bad', i === open && 'open']}>
-      <button type="button" class="head" aria-expanded={i === open} onclick={() => onstep(group.from)}>
+    <li class={['chapter', group.ok ? 'ok' : 'bad', i === openGroup && 'open']}>
+      <button type="button" class="head" aria-expanded={i === openGroup} onclick={() => onstep(group.from)}>
         <span class="mark" aria-hidden="true">{group.ok ? '✓' : '✗'}</span>
         <span class="title"
           >{title}{#if group.kind === 'block' && blocks.get(group.section)}&nbsp;<code>{blocks.get(group.section)}</code>{/if}</span
@@ -43,7 +43,7 @@
           >{proofText.steps(group.count)}<span class="visually-hidden">, {group.ok ? proofText.holdsShort : proofText.failsShort}</span></span
         >
       </button>
-      {#if i === open}
+      {#if i === openGroup}
         <p class="muted small about">{text}</p>
         <ol class="steps">
           {#each report.steps.slice(group.from, group.from + group.count) as step, k (k)}
@@ -52,8 +52,8 @@
               <button type="button" aria-current={number === current ? 'step' : undefined} onclick={() => onstep(number)}>
                 <span class="dot" aria-hidden="true">{step.ok ? '' : '!'}</span>
                 <span
-                  >{#if step.kind === 'pair'}{@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung">h{rung(number)}</code> = {proofText.pair(
-                      rung(number) === 1 ? 'leaf' : `h${rung(number) - 1}`,
+                  >{#if step.kind === 'pair'}{@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung">h{hashNumber(number)}</code> = {proofText.pair(
+                      hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`,
                       sibling
                     )}{:else}{proofText.step[step.kind]}{/if}<span class="visually-hidden">, {step.ok ? proofText.holdsShort : proofText.failsShort}</span
                   ></span

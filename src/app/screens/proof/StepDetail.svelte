@@ -3,7 +3,7 @@
   import { proofText } from '../../i18n/proof'
   import { shortHash } from '../../logic/format'
   import { isAlterable } from '../../logic/proofGroups'
-  import Bytes from './Bytes.svelte'
+  import HexBytes from './Bytes.svelte'
 
   /** Shows one proof step's inputs and output, and whether the output matches the proof file. */
   let { step, file, onflip }: { step: ProofStep; file: string; onflip: (pointer: string, byte: number) => void } = $props()
@@ -32,13 +32,13 @@
     </p>{/if}
   <div class="inputs">
     {#each inputs as input (input.pointer)}
-      <Bytes hex={input.value} label={input.label} alterable={isAlterable(file, input.pointer)} onflip={byte => onflip(input.pointer, byte)} />
+      <HexBytes hex={input.value} label={input.label} alterable={isAlterable(file, input.pointer)} onflip={byte => onflip(input.pointer, byte)} />
     {/each}
     {#if stated}
-      <Bytes hex={stated.value} label={stated.label} alterable={isAlterable(file, stated.pointer)} onflip={byte => onflip(stated.pointer, byte)} />
+      <HexBytes hex={stated.value} label={stated.label} alterable={isAlterable(file, stated.pointer)} onflip={byte => onflip(stated.pointer, byte)} />
     {/if}
     {#if step.output !== null && !step.inputs.some(({ value }) => value === step.output)}
-      <Bytes hex={step.output} label={proofText.gives} alterable={false} onflip={() => undefined} />
+      <HexBytes hex={step.output} label={proofText.gives} alterable={false} onflip={() => undefined} />
     {/if}
   </div>
 </div>

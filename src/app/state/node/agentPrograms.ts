@@ -4,16 +4,16 @@
  */
 import type { AgentProgram } from '../../../agent/config/config'
 import type { Hex } from '../../../bridge/views'
-import { recall, remember } from '../remembered'
+import { loadJson, saveJson } from '../remembered'
 
 const STORAGE_KEY = 'quorumble.agents'
 /**
  * Maximum number of stored programs. The one that was run least recently is evicted, and its agent
  * reverts to the default program.
  */
-const PROGRAMS_KEPT = 16
+const MAX_STORED_PROGRAMS = 16
 /** Longest configuration or script that is restored from storage. Any valid one fits. */
-const PROGRAM_LENGTH = 50_000
+const MAX_PROGRAM_CHARS = 50_000
 
 export interface RememberedProgram extends AgentProgram {
   /** The addresses that the node dials when it starts. */
@@ -30,7 +30,7 @@ export class AgentPrograms {
     this.#programs = readStored(storage)
   }
 
-  of(agentId: Hex): RememberedProgram | null {
+  get(agentId: Hex): RememberedProgram | null {
     return this.#programs.get(agentId) ?? null
   }
 
@@ -43,26 +43,26 @@ export class AgentPrograms {
   }
 
   /** @param program null to revert to the default program */
-  remember(agentId: Hex, program: RememberedProgram | null): void {
+  save(agentId: Hex, program: RememberedProgram | null): void {
     // Reload first, because other tabs may have saved their programs in the meantime.
     if (this.#storage !== null) this.#programs = readStored(this.#storage)
     this.#programs.delete(agentId)
     if (program !== null) this.#programs.set(agentId, program)
-    for (const oldest of this.#programs.keys()) if (this.#programs.size > PROGRAMS_KEPT) this.#programs.delete(oldest)
-    remember(this.#storage, STORAGE_KEY, [...this.#programs])
+    for (const oldest of this.#programs.keys()) if (this.#programs.size > MAX_STORED_PROGRAMS) this.#programs.delete(oldest)
+    saveJson(this.#storage, STORAGE_KEY, [...this.#programs])
   }
 }
 
 /** Loads the stored programs, skipping malformed entries. */
 function readStored(storage: Storage | null): Map<Hex, RememberedProgram> {
-  const raw = recall(storage, STORAGE_KEY)
+  const raw = loadJson(storage, STORAGE_KEY)
   const entries = (Array.isArray(raw) ? raw : []) as unknown[]
-  return new Map(entries.flatMap(entry => (Array.isArray(entry) ? sane(entry[0], entry[1]) : [])))
+  return new Map(entries.flatMap(entry => (Array.isArray(entry) ? parseEntry(entry[0], entry[1]) : [])))
 }
 
-function sane(id: unknown, raw: unknown): [Hex, RememberedProgram][] {
+function parseEntry(id: unknown, raw: unknown): [Hex, RememberedProgram][] {
   const { toml, script, peers } = (raw ?? {}) as Record<string, unknown>
-  if (typeof id !== 'string' || typeof toml !== 'string' || toml.length > PROGRAM_LENGTH) return []
-  const source = typeof script === 'string' && script.length <= PROGRAM_LENGTH ? script : null
+  if (typeof id !== 'string' || typeof toml !== 'string' || toml.length > MAX_PROGRAM_CHARS) return []
+  const source = typeof script === 'string' && script.length <= MAX_PROGRAM_CHARS ? script : null
   return [[id, { toml, script: source, peers: Array.isArray(peers) ? peers.filter(peer => typeof peer === 'string') : [] }]]
 }

@@ -7,36 +7,36 @@ export const NOT_A_NODE: Result<never> = { ok: false, code: 'not-a-node', messag
  * The interface through which the helpers of this tab's node (key, agent and social watch) call the
  * node.
  */
-export interface AskableNode {
+export interface NodeClient {
   readonly view: NodeState
   /**
    * Calls the running node. Resolves to null if no node is running or it stops before responding.
    */
-  query<T>(question: (api: NodeApi) => Promise<T>): Promise<T | null>
+  query<T>(request: (api: NodeApi) => Promise<T>): Promise<T | null>
   /** Like `query`, for calls that return a `Result`. Resolves to NOT_A_NODE instead of null. */
-  ask<T>(question: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>>
+  ask<T>(request: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>>
 }
 
 /**
  * Tracks in-flight requests to a worker. A terminated worker never responds, so its requests must
  * be cancelled explicitly.
  */
-export class Questions {
-  readonly #waiting = new Set<(ended: null) => void>()
+export class PendingRequests {
+  readonly #cancellers = new Set<(ended: null) => void>()
 
   /** @returns the response, or null if `cancelAll` is called first */
-  async wait<T>(answer: Promise<T>): Promise<T | null> {
-    let tell: (ended: null) => void = () => undefined
-    const ended = new Promise<null>(resolve => (tell = resolve))
-    this.#waiting.add(tell)
+  async wait<T>(response: Promise<T>): Promise<T | null> {
+    let cancel: (ended: null) => void = () => undefined
+    const ended = new Promise<null>(resolve => (cancel = resolve))
+    this.#cancellers.add(cancel)
     try {
-      return await Promise.race([answer, ended])
+      return await Promise.race([response, ended])
     } finally {
-      this.#waiting.delete(tell)
+      this.#cancellers.delete(cancel)
     }
   }
 
-  end(): void {
-    for (const tell of this.#waiting) tell(null)
+  cancelAll(): void {
+    for (const cancel of this.#cancellers) cancel(null)
   }
 }

@@ -12,7 +12,7 @@ import { NodeState } from '../nodeState.svelte'
  * Maximum number of extra nodes per tab. Each worker needs about 40 MB and verifies signatures
  * separately.
  */
-export const EXTRA_NODES = 7
+export const MAX_EXTRA_NODES = 7
 
 export class ExtraNode {
   phase = $state<'starting' | 'live' | 'failed'>('starting')
@@ -41,7 +41,7 @@ export class ExtraNodes {
    * @returns null if the limit has been reached
    */
   async add(options: StartOptions): Promise<ExtraNode | null> {
-    if (this.list.length >= EXTRA_NODES) return null
+    if (this.list.length >= MAX_EXTRA_NODES) return null
     const node = new ExtraNode(++this.#lastId, this.#backend.openNode(null))
     this.list = [...this.list, node]
     node.connection.onFailure(message => this.#fail(node, message))
@@ -93,7 +93,7 @@ export class ExtraNodes {
     for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.setVisible(visible)
   }
 
-  farewell(): void {
+  leaveAll(): void {
     for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.leave()
   }
 

@@ -3,7 +3,7 @@
  * passphrase that the user entered.
  */
 import type { KeyProtection, LockedFailure, Result } from '../../../bridge/api'
-import type { AskableNode } from './ask'
+import type { NodeClient } from './ask'
 
 export class NodeKey {
   /** How the running node's key is protected on this device, or null if not yet known. */
@@ -18,13 +18,13 @@ export class NodeKey {
    * memory.
    */
   passphrase: string | null = null
-  readonly #node: AskableNode
+  readonly #node: NodeClient
 
-  constructor(node: AskableNode) {
+  constructor(node: NodeClient) {
     this.#node = node
   }
 
-  async look(): Promise<void> {
+  async refreshProtection(): Promise<void> {
     this.protection = null
     const found = await this.#node.ask(api => api.keyProtection())
     if (found.ok) this.protection = found.value
@@ -34,7 +34,7 @@ export class NodeKey {
    * Sets, changes or (if `next` is null) removes the key's passphrase.
    * @param current the current passphrase, or null if there is none
    */
-  async protect(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
+  async changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
     const result = await this.#node.ask(api => api.changePassphrase(current, next))
     if (result.ok) {
       this.passphrase = next

@@ -1,6 +1,6 @@
 /** Actions that replace this tab's node with an imported node, a new agent or a new network. */
-import { IMPORT_UNDONE, type ImportedNode, type Result } from '../../../bridge/api'
-import { askOnce } from '../../../bridge/client'
+import { IMPORT_ROLLED_BACK, type ImportedNode, type Result } from '../../../bridge/api'
+import { callOnce } from '../../../bridge/client'
 import type { Session } from '../session.svelte'
 
 /**
@@ -9,14 +9,14 @@ import type { Session } from '../session.svelte'
  * storing the import fails, the old node restarts automatically.
  */
 export async function importNode({ tab, backend }: Session, file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
-  if (!tab.live) return askOnce(backend.openNode(null), api => api.importNode(file, passphrase))
+  if (!tab.live) return callOnce(backend.openNode(null), api => api.importNode(file, passphrase))
   const result = await tab.ask(api => api.importNode(file, passphrase))
-  if (!result.ok && result.code === IMPORT_UNDONE) await tab.restart()
+  if (!result.ok && result.code === IMPORT_ROLLED_BACK) await tab.restart()
   return result
 }
 
 /** Restarts this tab as the imported node. */
-export async function resume({ tab, settings }: Session, { networkId }: ImportedNode): Promise<void> {
+export async function startImportedNode({ tab, settings }: Session, { networkId }: ImportedNode): Promise<void> {
   const relays = tab.server?.networkId === networkId ? tab.server.relays : (settings.room?.relays ?? [])
   // If this tab was not a node, the import went into the first free identity slot.
   settings.change({ room: { networkId, relays }, ...(tab.live ? {} : { place: null }) })
@@ -40,7 +40,7 @@ export async function eraseAgent({ tab, settings }: Session): Promise<Result<nul
  * Replaces this origin's browser-only network with a new one. The caller must confirm with the user
  * first.
  */
-export async function foundNetwork({ tab, settings }: Session): Promise<Result<null>> {
+export async function createNewNetwork({ tab, settings }: Session): Promise<Result<null>> {
   const result = await tab.ask(api => api.forgetNetwork())
   if (result.ok) {
     settings.change({ name: null })

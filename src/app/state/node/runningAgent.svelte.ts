@@ -4,14 +4,14 @@
 import type { Result } from '../../../bridge/api'
 import type { Status } from '../../../bridge/views'
 import type { AgentPrograms, RememberedProgram } from './agentPrograms'
-import { NOT_A_NODE, type AskableNode } from './ask'
+import { NOT_A_NODE, type NodeClient } from './ask'
 
 export class RunningAgent {
   /** The stored program of each agent in this browser. Null until the first start. */
   programs = $state.raw<AgentPrograms | null>(null)
-  readonly #node: AskableNode
+  readonly #node: NodeClient
 
-  constructor(node: AskableNode) {
+  constructor(node: NodeClient) {
     this.#node = node
   }
 
@@ -20,7 +20,7 @@ export class RunningAgent {
     const agentId = this.#node.view.status?.agentId
     if (agentId === undefined) return NOT_A_NODE
     const result = await this.#node.ask(api => api.runAgent(program ?? { toml: '', script: null }))
-    if (result.ok) this.programs?.remember(agentId, program)
+    if (result.ok) this.programs?.save(agentId, program)
     return result
   }
 
@@ -29,7 +29,7 @@ export class RunningAgent {
    * blocks, so it runs no program.
    */
   resume({ agentId, role }: Status): void {
-    const program = this.programs?.of(agentId) ?? null
+    const program = this.programs?.get(agentId) ?? null
     if (program !== null && role !== 'light') void this.#node.ask(api => api.runAgent(program))
   }
 }

@@ -11,15 +11,15 @@ import type { Room } from '../settings.svelte'
  * Short enough that a waiting user soon sees a change, and long enough not to flood a server that
  * is starting.
  */
-const LOOK_MS = 5000
+const POLL_INTERVAL_MS = 5000
 /**
  * A connection counts as new only if it started more than this long after the previous one.
  * Connection ages are reported in whole seconds and slightly late.
  */
-const NEWER_LINK_MS = 3000
+const RECONNECT_TOLERANCE_MS = 3000
 
 /** The node's state at the time of a poll. */
-interface Present {
+interface NodeSnapshot {
   networkId: Hex
   /**
    * When the connection to a server was opened (Unix time in milliseconds), or null if there is
@@ -35,57 +35,57 @@ interface Present {
 }
 
 export class ServerWatch {
-  news = $state.raw<'room' | 'rules' | null>(null)
-  readonly #ask: () => Promise<Bootstrap>
+  change = $state.raw<'room' | 'rules' | null>(null)
+  readonly #fetchBootstrap: () => Promise<Bootstrap>
   #timer: ReturnType<typeof setInterval> | undefined
 
-  constructor(ask: () => Promise<Bootstrap>) {
-    this.#ask = ask
+  constructor(fetchBootstrap: () => Promise<Bootstrap>) {
+    this.#fetchBootstrap = fetchBootstrap
   }
 
   /** @param onNewRoom called when the server turns out to host a different room */
-  begin(present: () => Present | null, onNewRoom?: () => void): void {
-    this.end()
-    let isLooking = false
+  start(getSnapshot: () => NodeSnapshot | null, onNewRoom?: () => void): void {
+    this.stop()
+    let isPolling = false
     /**
      * The connection time at the previous poll. It starts at Infinity because the server has just
      * been queried, so the first connection needs no request.
      */
     let linkedAt: number | null = Infinity
-    const look = async (): Promise<void> => {
-      const node = present()
-      if (node === null || isLooking) return
-      const isSame = node.linkedAt !== null && linkedAt !== null && node.linkedAt <= linkedAt + NEWER_LINK_MS
+    const poll = async (): Promise<void> => {
+      const node = getSnapshot()
+      if (node === null || isPolling) return
+      const isSameConnection = node.linkedAt !== null && linkedAt !== null && node.linkedAt <= linkedAt + RECONNECT_TOLERANCE_MS
       linkedAt = node.linkedAt
-      if (isSame) return
-      isLooking = true
-      const server = await this.#ask().catch(() => null)
-      isLooking = false
+      if (isSameConnection) return
+      isPolling = true
+      const server = await this.#fetchBootstrap().catch(() => null)
+      isPolling = false
       if (server === null || timer !== this.#timer) return
-      this.news = newsOf(node, server)
-      if (this.news === 'room') onNewRoom?.()
+      this.change = detectChange(node, server)
+      if (this.change === 'room') onNewRoom?.()
     }
-    const timer = setInterval(() => void look(), LOOK_MS)
+    const timer = setInterval(() => void poll(), POLL_INTERVAL_MS)
     this.#timer = timer
   }
 
-  end(): void {
+  stop(): void {
     clearInterval(this.#timer)
     this.#timer = undefined
-    this.news = null
+    this.change = null
   }
 }
 
-function newsOf({ networkId, knownRules, room }: Present, server: Bootstrap): ServerWatch['news'] {
+function detectChange({ networkId, knownRules, room }: NodeSnapshot, server: Bootstrap): ServerWatch['change'] {
   if (server.networkId === null) return null
   if (server.networkId === networkId) return server.rules !== null && knownRules !== null && server.rules > knownRules ? 'rules' : null
   // A room link may point to an unrelated server, in which case this server's room is irrelevant.
-  const isOfServer = room === null || room.relays.some(relay => server.relays.some(other => placeOf(other) === placeOf(relay)))
-  return isOfServer ? 'room' : null
+  const isServersRoom = room === null || room.relays.some(relay => server.relays.some(other => withoutPeerId(other) === withoutPeerId(relay)))
+  return isServersRoom ? 'room' : null
 }
 
 /**
  * Strips the peer id from a relay address, because a server with a new network also has a new peer
  * id.
  */
-const placeOf = (relay: string): string => relay.split('/p2p/')[0]!
+const withoutPeerId = (relay: string): string => relay.split('/p2p/')[0]!

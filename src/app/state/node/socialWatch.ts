@@ -3,13 +3,13 @@
  * the node to compute.
  */
 import { untrack } from 'svelte'
-import type { AskableNode } from './ask'
+import type { NodeClient } from './ask'
 
 export class SocialWatch {
-  readonly #node: AskableNode
+  readonly #node: NodeClient
   #watchers = 0
 
-  constructor(node: AskableNode) {
+  constructor(node: NodeClient) {
     this.#node = node
   }
 
@@ -17,19 +17,19 @@ export class SocialWatch {
    * Keeps the view's `social` slice up to date until the last subscriber has left.
    * @returns a function that unsubscribes
    */
-  begin(): () => void {
-    if (++this.#watchers === 1) this.#tell()
+  subscribe(): () => void {
+    if (++this.#watchers === 1) this.#notifyNode()
     return () => {
-      if (--this.#watchers === 0) this.#tell()
+      if (--this.#watchers === 0) this.#notifyNode()
     }
   }
 
   /** Renews the subscription on a node that has just started. */
   resume(): void {
-    if (this.#watchers > 0) this.#tell()
+    if (this.#watchers > 0) this.#notifyNode()
   }
 
-  #tell(): void {
+  #notifyNode(): void {
     const on = this.#watchers > 0
     // Screens subscribe from effects, which must not re-run when the node restarts. `resume`
     // handles restarts.

@@ -26,7 +26,7 @@ export function networkOptions({ room, transports }: Settings, server: Bootstrap
  * Returns the options for an extra node in this tab, which joins the same network with its own
  * identity.
  */
-export function furtherNode(network: NetworkOptions, networkId: Hex, page: StartOptions['page']): StartOptions {
+export function extraNodeStartOptions(network: NetworkOptions, networkId: Hex, page: StartOptions['page']): StartOptions {
   return {
     ...network,
     networkId,

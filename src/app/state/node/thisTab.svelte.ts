@@ -12,14 +12,14 @@ import { isSilentAuthority } from '../../logic/silentAuthority'
 import type { RtcWire } from '../../rtcWire'
 import { NodeState } from '../nodeState.svelte'
 import type { Room } from '../settings.svelte'
-import type { Surroundings } from '../surroundings'
-import { NOT_A_NODE, Questions, type AskableNode } from './ask'
+import type { SessionEnvironment } from '../surroundings'
+import { NOT_A_NODE, PendingRequests, type NodeClient } from './ask'
 import type { ExtraNodes } from './extraNodes.svelte'
 import { NodeKey } from './nodeKey.svelte'
 import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
 import { ServerWatch } from './serverWatch.svelte'
-import { furtherNode, networkOptions } from './startOptions'
+import { extraNodeStartOptions, networkOptions } from './startOptions'
 
 /** In the `simulation` phase, no node is running or starting. */
 export type Phase = 'simulation' | 'starting' | 'live' | 'failed'
@@ -30,7 +30,7 @@ export interface StartFailure {
 }
 
 /** What the tab shows while it is not a node, which is the simulation. */
-interface Instead {
+interface FallbackView {
   open(): Promise<void>
   close(): void
 }
@@ -38,7 +38,7 @@ interface Instead {
 /**
  * Maximum number of update listeners from the console and screens. More than this indicates a leak.
  */
-export const UPDATE_LISTENERS = 32
+export const MAX_UPDATE_LISTENERS = 32
 
 /**
  * How long to wait for the worker to stop. Closing the store and sending the goodbye normally take
@@ -49,12 +49,12 @@ const STOP_TIMEOUT_MS = 3000
 /** Codes of start failures that come from the browser's storage. */
 const STORAGE_FAILURES = ['full', 'denied', 'damaged', 'closed', 'unavailable']
 
-interface Opened {
+interface NodeWorker {
   connection: Connection<NodeApi>
   rtc: RtcWire | null
 }
 
-export class ThisTab implements AskableNode {
+export class TabNode implements NodeClient {
   phase = $state<Phase>('simulation')
   step = $state<StartStep>('server')
   stepSince = $state(0)
@@ -66,7 +66,7 @@ export class ThisTab implements AskableNode {
    * The last transaction request that the user submitted and the node accepted, or null if there is
    * none.
    */
-  wish = $state.raw<TransactionIntent | null>(null)
+  lastIntent = $state.raw<TransactionIntent | null>(null)
   /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
   extras = $state.raw<ExtraNodes | null>(null)
   /** The state of `rejoinAndResubmit`, until the user dismisses it. */
@@ -81,40 +81,40 @@ export class ThisTab implements AskableNode {
       ? this.step === 'node' && this.view.events.at(-1)?.kind === 'warning'
       : this.phase === 'failed' && STORAGE_FAILURES.includes(this.failure?.code ?? '')
   )
-  readonly #watch: ServerWatch
+  readonly #serverWatch: ServerWatch
   /**
    * Why this tab has diverged from its room, or null if it has not:
    * - `chain`: the room has finalised different blocks.
    * - `room`: the server now hosts a new room.
    * - `rules`: the room uses rules that this build does not know.
    */
-  readonly left = $derived.by<'chain' | 'room' | 'rules' | null>(() => {
+  readonly divergence = $derived.by<'chain' | 'room' | 'rules' | null>(() => {
     const parted = this.live ? (this.view.status?.parted ?? null) : null
-    return parted === 'rules' ? parted : (this.#watch.news ?? parted)
+    return parted === 'rules' ? parted : (this.#serverWatch.change ?? parted)
   })
   readonly key = new NodeKey(this)
   readonly agent = new RunningAgent(this)
   readonly social = new SocialWatch(this)
 
-  readonly #around: Surroundings
-  readonly #instead: Instead
+  readonly #environment: SessionEnvironment
+  readonly #fallback: FallbackView
   #connection: Connection<NodeApi> | null = null
   #rtc: RtcWire | null = null
   /** A worker that was opened ahead of the next start. */
-  #spare: Promise<Opened> | null = null
+  #preloadedWorker: Promise<NodeWorker> | null = null
   /** The name that the last start requested. */
   #requestedName: string | null = null
   /** Incremented on every start and stop, so that results from a superseded start are ignored. */
-  #run = 0
+  #generation = 0
   #wasSuspended = false
   #isVisible = true
-  readonly #questions = new Questions()
+  readonly #requests = new PendingRequests()
   readonly #listeners = new Set<(update: Update) => void>()
 
-  constructor(around: Surroundings, instead: Instead) {
-    this.#around = around
-    this.#instead = instead
-    this.#watch = new ServerWatch(() => around.bootstrap())
+  constructor(environment: SessionEnvironment, fallback: FallbackView) {
+    this.#environment = environment
+    this.#fallback = fallback
+    this.#serverWatch = new ServerWatch(() => environment.bootstrap())
   }
 
   /** The running node's API, or null while this tab is not a node. */
@@ -128,16 +128,16 @@ export class ThisTab implements AskableNode {
    * The node's API, available while the node is still starting. Most calls fail until it has
    * started.
    */
-  get early(): NodeApi | null {
+  get startingApi(): NodeApi | null {
     return this.#connection && this.#connection.api
   }
 
-  async query<T>(question: (api: NodeApi) => Promise<T>): Promise<T | null> {
-    return this.api && this.#questions.wait(question(this.api))
+  async query<T>(request: (api: NodeApi) => Promise<T>): Promise<T | null> {
+    return this.api && this.#requests.wait(request(this.api))
   }
 
-  async ask<T>(question: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>> {
-    return (await this.query(question)) ?? NOT_A_NODE
+  async ask<T>(request: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>> {
+    return (await this.query(request)) ?? NOT_A_NODE
   }
 
   async submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
@@ -145,12 +145,12 @@ export class ThisTab implements AskableNode {
     const isForced = (intent as TransactionIntent | undefined)?.kind === 'reanchor'
     const before = isForced ? await this.query(api => api.status()) : null
     const result = await this.ask(api => api.submit(intent))
-    if (result.ok) this.wish = intent
+    if (result.ok) this.lastIntent = intent
     // A recovery checkpoint alone does not help while this tab's key is barred from voting, so
     // restart the node and let the key vote again.
     if (before !== null && isSilentAuthority(before) && this.live) {
-      await this.#end()
-      await this.#start(++this.#run, null, { reopenHeights: true })
+      await this.#stopNode()
+      await this.#start(++this.#generation, null, { reopenHeights: true })
     }
     return result
   }
@@ -166,7 +166,7 @@ export class ThisTab implements AskableNode {
    * @throws RangeError if there are already MAX_UPDATE_LISTENERS listeners
    */
   onUpdate(listener: (update: Update) => void): () => void {
-    if (this.#listeners.size >= UPDATE_LISTENERS) throw new RangeError(`Too many update listeners: the limit is ${UPDATE_LISTENERS}. Unsubscribe one before adding another.`)
+    if (this.#listeners.size >= MAX_UPDATE_LISTENERS) throw new RangeError(`Too many update listeners: the limit is ${MAX_UPDATE_LISTENERS}. Unsubscribe one before adding another.`)
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
@@ -176,29 +176,29 @@ export class ThisTab implements AskableNode {
    * otherwise.
    */
   get role(): 'light' | 'full' {
-    return this.#around.settings.role ?? (this.#around.small ? 'light' : 'full')
+    return this.#environment.settings.role ?? (this.#environment.isSmallDevice ? 'light' : 'full')
   }
 
   /**
    * Whether the network exists only in this browser, because there is no server and no room link.
    */
   get ownNetwork(): boolean {
-    return this.live && this.#around.settings.room === null && this.server !== null && this.server.networkId === null
+    return this.live && this.#environment.settings.room === null && this.server !== null && this.server.networkId === null
   }
 
   /** The start options for an extra node in this tab, or null while this tab is not a node. */
-  get furtherOptions(): StartOptions | null {
+  get extraNodeOptions(): StartOptions | null {
     const networkId = this.view.status?.networkId
-    return networkId === undefined || this.server === null ? null : furtherNode(this.#network(this.server), networkId, this.#around.page)
+    return networkId === undefined || this.server === null ? null : extraNodeStartOptions(this.#networkOptions(this.server), networkId, this.#environment.page)
   }
 
   /** Preloads the worker when the user is likely to join soon. */
   prepare(): void {
-    if (this.phase !== 'simulation' || this.#spare) return
-    const spare = (this.#spare = this.#open())
+    if (this.phase !== 'simulation' || this.#preloadedWorker) return
+    const preloaded = (this.#preloadedWorker = this.#openWorker())
     // Ignore a failure here. The real start opens a new worker and reports any error.
-    const forget = () => this.#spare === spare && (this.#spare = null)
-    spare.then(({ connection }) => connection.onFailure(forget), forget)
+    const discard = () => this.#preloadedWorker === preloaded && (this.#preloadedWorker = null)
+    preloaded.then(({ connection }) => connection.onFailure(discard), discard)
   }
 
   /**
@@ -209,8 +209,8 @@ export class ThisTab implements AskableNode {
    */
   async join(room: Room | null = null, name: string | null = null): Promise<void> {
     if (this.phase === 'starting' || this.live) return
-    if (room) this.#around.settings.change(room.checkpoint ? { room, role: 'light' } : { room })
-    await this.#start(++this.#run, name)
+    if (room) this.#environment.settings.change(room.checkpoint ? { room, role: 'light' } : { room })
+    await this.#start(++this.#generation, name)
   }
 
   /**
@@ -220,7 +220,7 @@ export class ThisTab implements AskableNode {
   async joinTemporarily(): Promise<void> {
     if (!this.blockedByStorage) return
     this.#closeWorker()
-    await this.#start(++this.#run, this.#requestedName, { temporary: true })
+    await this.#start(++this.#generation, this.#requestedName, { temporary: true })
   }
 
   /** Starts the node with a passphrase-protected key. */
@@ -237,19 +237,19 @@ export class ThisTab implements AskableNode {
     const { locked } = this.key
     if (locked === null || this.phase !== 'failed') return
     this.key.passphrase = null
-    this.#around.settings.change({ name: null })
-    await this.#start(++this.#run, null, { forget: locked.publicKey })
+    this.#environment.settings.change({ name: null })
+    await this.#start(++this.#generation, null, { forget: locked.publicKey })
   }
 
   /** Switches between light and full node. A running node restarts with the same identity. */
   async changeRole(role: 'light' | 'full'): Promise<void> {
-    this.#around.settings.change({ role })
+    this.#environment.settings.change({ role })
     if (this.live) await this.restart()
   }
 
   /** Stops the node and starts it again with the current transports and key. */
   async restart(): Promise<void> {
-    await this.#end()
+    await this.#stopNode()
     await this.join()
   }
 
@@ -261,9 +261,9 @@ export class ThisTab implements AskableNode {
   async rejoin(where: 'chain' | 'room'): Promise<void> {
     // Clear `network` so that no notice about the old room appears. A user who chose to switch has
     // already seen one.
-    if (where === 'room') this.#around.settings.change({ room: null, network: null })
-    await this.#end()
-    await this.#start(++this.#run, null, { afresh: where === 'chain' })
+    if (where === 'room') this.#environment.settings.change({ room: null, network: null })
+    await this.#stopNode()
+    await this.#start(++this.#generation, null, { afresh: where === 'chain' })
   }
 
   /** Rejoins the room's chain and resubmits this agent's discarded transfers. */
@@ -279,10 +279,10 @@ export class ThisTab implements AskableNode {
   async stop(): Promise<void> {
     this.key.passphrase = null
     this.key.locked = null
-    this.#around.settings.change({ wasNode: false, room: null })
+    this.#environment.settings.change({ wasNode: false, room: null })
     await this.extras?.removeAll()
-    await this.#end()
-    await this.#instead.open()
+    await this.#stopNode()
+    await this.#fallback.open()
   }
 
   async setVisible(visible: boolean): Promise<void> {
@@ -292,8 +292,8 @@ export class ThisTab implements AskableNode {
   }
 
   /** Sends a signed Leave when the tab closes, so that the other nodes do not wait for this one. */
-  async farewell(): Promise<void> {
-    this.extras?.farewell()
+  async leave(): Promise<void> {
+    this.extras?.leaveAll()
     await this.api?.leave()
   }
 
@@ -305,7 +305,7 @@ export class ThisTab implements AskableNode {
   suspend(): void {
     this.#wasSuspended = this.phase === 'starting' || this.live
     if (!this.#wasSuspended) return
-    this.#run++
+    this.#generation++
     this.extras?.terminateAll()
     this.#closeWorker()
     this.phase = 'simulation'
@@ -317,7 +317,7 @@ export class ThisTab implements AskableNode {
   }
 
   async #start(
-    run: number,
+    generation: number,
     name: string | null,
     { forget = null, afresh = false, temporary, reopenHeights }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights'>> = {}
   ): Promise<void> {
@@ -325,29 +325,29 @@ export class ThisTab implements AskableNode {
     this.failure = null
     this.key.locked = null
     this.phase = 'starting'
-    this.#enter('server')
+    this.#enterStep('server')
     try {
-      const asked = this.#around.bootstrap()
+      const bootstrapRequest = this.#environment.bootstrap()
       // Avoid an unhandled rejection if the next step fails before this promise is awaited.
-      asked.catch(() => undefined)
+      bootstrapRequest.catch(() => undefined)
       // Load the worker while the bootstrap request is in flight.
-      const spare = this.#spare
-      this.#spare = null
-      const opened = await (spare ?? this.#open())
-      this.agent.programs ??= await this.#around.programs()
-      if (run !== this.#run) return close(opened)
-      const api = this.#take(run, opened)
-      const subscribed = api.subscribe(update => this.#receive(run, update))
-      const server = await asked
-      if (run !== this.#run) return
+      const preloaded = this.#preloadedWorker
+      this.#preloadedWorker = null
+      const worker = await (preloaded ?? this.#openWorker())
+      this.agent.programs ??= await this.#environment.programs()
+      if (generation !== this.#generation) return closeNodeWorker(worker)
+      const api = this.#adoptWorker(generation, worker)
+      const subscribed = api.subscribe(update => this.#receive(generation, update))
+      const server = await bootstrapRequest
+      if (generation !== this.#generation) return
       this.server = server
-      this.#enter('worker')
+      this.#enterStep('worker')
       await subscribed
-      if (run !== this.#run) return
-      this.#enter('node')
+      if (generation !== this.#generation) return
+      this.#enterStep('node')
       const { passphrase } = this.key
       const result = await api.start({
-        ...this.#network(server),
+        ...this.#networkOptions(server),
         name,
         role: this.role,
         passphrase,
@@ -355,61 +355,61 @@ export class ThisTab implements AskableNode {
         afresh,
         temporary,
         reopenHeights,
-        place: this.#around.settings.place,
-        page: this.#around.page
+        place: this.#environment.settings.place,
+        page: this.#environment.page
       })
-      if (run !== this.#run) return
-      if (result.ok) return this.#arrive(result.value, result.place)
+      if (generation !== this.#generation) return
+      if (result.ok) return this.#onStarted(result.value, result.place)
       if ('agent' in result) this.key.locked = result.agent
-      this.#fail(run, result)
+      this.#fail(generation, result)
     } catch (error) {
-      this.#fail(run, { code: 'unexpected', message: messageOf(error) })
+      this.#fail(generation, { code: 'unexpected', message: messageOf(error) })
     }
   }
 
-  async #open(): Promise<Opened> {
-    const rtc = await this.#around.rtcWire()
-    return { rtc, connection: this.#around.backend.openNode(rtc?.port ?? null) }
+  async #openWorker(): Promise<NodeWorker> {
+    const rtc = await this.#environment.rtcWire()
+    return { rtc, connection: this.#environment.backend.openNode(rtc?.port ?? null) }
   }
 
-  #take(run: number, { connection, rtc }: Opened): NodeApi {
+  #adoptWorker(generation: number, { connection, rtc }: NodeWorker): NodeApi {
     this.#rtc = rtc
     this.#connection = connection
     this.view = new NodeState()
-    connection.onFailure(message => this.#fail(run, { code: 'worker-failed', message: `The node's worker stopped: ${message}` }))
+    connection.onFailure(message => this.#fail(generation, { code: 'worker-failed', message: `The node's worker stopped: ${message}` }))
     return connection.api
   }
 
-  #network(server: Bootstrap) {
-    const options = networkOptions(this.#around.settings, server, this.agent.programs?.peers ?? [])
-    if (this.#around.page.hasWebRtc === false) options.transports.webrtc = false
+  #networkOptions(server: Bootstrap) {
+    const options = networkOptions(this.#environment.settings, server, this.agent.programs?.peers ?? [])
+    if (this.#environment.page.hasWebRtc === false) options.transports.webrtc = false
     return options
   }
 
-  #enter(step: StartStep): void {
+  #enterStep(step: StartStep): void {
     this.step = step
     this.stepSince = Date.now()
   }
 
-  #receive(run: number, update: Update): void {
-    if (run !== this.#run) return
+  #receive(generation: number, update: Update): void {
+    if (generation !== this.#generation) return
     this.view.apply(update)
     for (const listener of this.#listeners) listener(update)
   }
 
-  #arrive(status: Status, place: string | null = null): void {
+  #onStarted(status: Status, place: string | null = null): void {
     this.view.status ??= status
     this.phase = 'live'
     // Request persistent storage now that there is data to lose. If the browser shows a prompt, the
     // user has just pressed the join button and has the context for it.
-    void this.#around.keepData?.().catch(() => false)
-    this.#remember(status, place)
+    void this.#environment.requestPersistence?.().catch(() => false)
+    this.#saveIdentity(status, place)
     const onNewRoom = () => void this.#followIfNewcomer()
-    this.#watch.begin(() => this.#present, onNewRoom)
-    this.#instead.close()
+    this.#serverWatch.start(() => this.#snapshot, onNewRoom)
+    this.#fallback.close()
     this.social.resume()
     this.agent.resume(status)
-    void this.key.look()
+    void this.key.refreshProtection()
   }
 
   /**
@@ -422,8 +422,8 @@ export class ThisTab implements AskableNode {
     if (status?.seat.registeredAt === null) await this.rejoin('room')
   }
 
-  #remember({ name, networkId }: Status, place: string | null): void {
-    const { settings } = this.#around
+  #saveIdentity({ name, networkId }: Status, place: string | null): void {
+    const { settings } = this.#environment
     // An in-memory node holds no identity slot, and the tab must still find its stored agent after
     // a reload.
     settings.change({ wasNode: true, name, place: place ?? settings.place })
@@ -432,9 +432,9 @@ export class ThisTab implements AskableNode {
   }
 
   /** The node's state for `ServerWatch`, or null if there is no server to watch. */
-  get #present() {
+  get #snapshot() {
     const { info, peers, status, updatedAt } = this.view
-    const { room } = this.#around.settings
+    const { room } = this.#environment.settings
     if (status === null || this.server === null || (this.server.networkId === null && room === null)) return null
     const ages = peers.flatMap(({ sinceS, transport }) => (transport === 'websocket' ? [sinceS] : []))
     // A hidden tab gets no updates, so its view may show a connection that has since closed.
@@ -442,22 +442,22 @@ export class ThisTab implements AskableNode {
     return { networkId: status.networkId, linkedAt, knownRules: info?.knownRules ?? null, room }
   }
 
-  #fail(run: number, { code, message }: StartFailure): void {
-    if (run !== this.#run) return
+  #fail(generation: number, { code, message }: StartFailure): void {
+    if (generation !== this.#generation) return
     this.failure = { code, message }
-    if (code.startsWith('checkpoint-')) this.#around.settings.forgetCheckpoint()
+    if (code.startsWith('checkpoint-')) this.#environment.settings.forgetCheckpoint()
     this.phase = 'failed'
     this.#closeWorker()
-    void this.#instead.open()
+    void this.#fallback.open()
   }
 
-  async #end(): Promise<void> {
-    this.#run++
+  async #stopNode(): Promise<void> {
+    this.#generation++
     // A hung worker must not block the page, so it is terminated after the timeout. The store is
     // crash-safe.
-    const timeUp = new Promise(resolve => setTimeout(resolve, STOP_TIMEOUT_MS))
+    const timeout = new Promise(resolve => setTimeout(resolve, STOP_TIMEOUT_MS))
     try {
-      await Promise.race([this.#connection?.api.stop(), timeUp])
+      await Promise.race([this.#connection?.api.stop(), timeout])
     } finally {
       this.#closeWorker()
       this.phase = 'simulation'
@@ -465,14 +465,14 @@ export class ThisTab implements AskableNode {
   }
 
   #closeWorker(): void {
-    this.#watch.end()
-    this.#questions.end()
-    if (this.#connection !== null) close({ connection: this.#connection, rtc: this.#rtc })
+    this.#serverWatch.stop()
+    this.#requests.cancelAll()
+    if (this.#connection !== null) closeNodeWorker({ connection: this.#connection, rtc: this.#rtc })
     this.#connection = this.#rtc = null
   }
 }
 
-function close({ connection, rtc }: Opened): void {
+function closeNodeWorker({ connection, rtc }: NodeWorker): void {
   connection.close()
   rtc?.stop()
 }

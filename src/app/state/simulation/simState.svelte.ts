@@ -10,10 +10,10 @@ import { NodeState } from '../nodeState.svelte'
  * Five nodes, fast enough that a new visitor sees a block within seconds and slow enough to follow
  * a message by eye.
  */
-export const FIRST_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = { nodes: 5, blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
+export const DEFAULT_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = { nodes: 5, blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
 
 /** The rules that the simulation uses until the user chooses others. */
-export const FIRST_RULES: FamilyRules = { family: 'midnight', mode: 'lowestHash' }
+export const DEFAULT_RULES: FamilyRules = { family: 'midnight', mode: 'lowestHash' }
 
 export class SimState extends NodeState {
   nodes = $state.raw<SimNodeView[]>([])
@@ -30,11 +30,11 @@ export class SimState extends NodeState {
   }
 
   override now(): number {
-    return this.#virtualNow + (this.playing ? (performance.now() - this.#receivedAt) * this.pace : 0)
+    return this.#virtualNow + (this.playing ? (performance.now() - this.#receivedAt) * this.speed : 0)
   }
 
-  override get pace(): number {
-    return FIRST_SIMULATION.speed
+  override get speed(): number {
+    return DEFAULT_SIMULATION.speed
   }
 
   applySim(update: SimUpdate): void {
@@ -46,7 +46,7 @@ export class SimState extends NodeState {
 }
 
 /** Parses the 32-bit hex seed in a query such as `?seed=7f3`, or returns a random seed. */
-export function seedOf(search: string): number {
+export function seedFromQuery(search: string): number {
   const named = new URLSearchParams(search).get('seed') ?? ''
   if (/^[0-9a-f]{1,8}$/i.test(named)) return Number.parseInt(named, 16)
   return crypto.getRandomValues(new Uint32Array(1))[0]!
@@ -56,7 +56,7 @@ export function seedOf(search: string): number {
  * Parses a query such as `?family=chaos&mode=rotation`, or returns null if it names no family. An
  * empty mode selects the family's first mode.
  */
-export function rulesOf(search: string): FamilyRules | null {
+export function rulesFromQuery(search: string): FamilyRules | null {
   const named = new URLSearchParams(search)
   const family = named.get('family')
   return family === null ? null : { family, mode: named.get('mode') ?? '' }

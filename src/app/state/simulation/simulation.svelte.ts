@@ -6,27 +6,27 @@ import type { Failure, SimApi, SimFault } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
 import type { FamilyRules } from '../../../bridge/views'
 import { messageOf } from '../../../bridge/failure'
-import type { Surroundings } from '../surroundings'
-import { FIRST_RULES, FIRST_SIMULATION, SimState } from './simState.svelte'
+import type { SessionEnvironment } from '../surroundings'
+import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte'
 
 export class Simulation {
   view = $state.raw<SimState>(null!)
   /** The requested rules. `view` reflects them once the new simulation has started. */
-  rules = $state.raw<FamilyRules>(FIRST_RULES)
+  rules = $state.raw<FamilyRules>(DEFAULT_RULES)
   /** The reason why the simulation is not running, or null. */
   failure = $state<string | null>(null)
 
-  readonly #around: Pick<Surroundings, 'backend' | 'settings'>
+  readonly #environment: Pick<SessionEnvironment, 'backend' | 'settings'>
   #connection: Connection<SimApi> | null = null
   /**
    * Incremented on every start and close, so that updates from a superseded simulation are ignored.
    */
-  #run = 0
+  #generation = 0
 
-  constructor({ backend, settings, seed, rules }: Pick<Surroundings, 'backend' | 'settings' | 'seed' | 'rules'>) {
-    this.#around = { backend, settings }
+  constructor({ backend, settings, seed, rules }: Pick<SessionEnvironment, 'backend' | 'settings' | 'seed' | 'rules'>) {
+    this.#environment = { backend, settings }
     this.view = new SimState(seed)
-    this.rules = rules ?? settings.simulated ?? FIRST_RULES
+    this.rules = rules ?? settings.simulated ?? DEFAULT_RULES
   }
 
   /** The simulator's API, or null while the simulation is closed. */
@@ -37,43 +37,43 @@ export class Simulation {
   /** Opens and starts the simulation, unless it is already open. */
   async open(): Promise<void> {
     if (this.#connection) return
-    const connection = this.#around.backend.openSim()
+    const connection = this.#environment.backend.openSim()
     this.#connection = connection
     connection.onFailure(message => (this.failure = message))
     await this.#start(connection.api)
   }
 
   close(): void {
-    this.#run++
+    this.#generation++
     this.#connection?.close()
     this.#connection = null
     this.view = new SimState(this.view.seed)
   }
 
   /** Restarts the simulation with new rules and the same seed, and stores the choice. */
-  async playBy(rules: FamilyRules): Promise<void> {
+  async changeRules(rules: FamilyRules): Promise<void> {
     this.rules = rules
-    this.#around.settings.change({ simulated: rules })
+    this.#environment.settings.change({ simulated: rules })
     if (this.api) await this.#start(this.api)
   }
 
   /** The old view stays on screen until the new simulation sends its first update. */
   async #start(api: SimApi): Promise<void> {
-    const run = ++this.#run
+    const generation = ++this.#generation
     const view = new SimState(this.view.seed)
     const { family, mode } = this.rules
     this.failure = null
     try {
-      const result = await api.start({ ...FIRST_SIMULATION, seed: view.seed, family, ...(mode === '' ? {} : { mode }) })
-      if (run !== this.#run) return
-      if (!result.ok) return await this.#refused(api, result)
+      const result = await api.start({ ...DEFAULT_SIMULATION, seed: view.seed, family, ...(mode === '' ? {} : { mode }) })
+      if (generation !== this.#generation) return
+      if (!result.ok) return await this.#handleStartFailure(api, result)
       await api.subscribe(update => {
-        if (run !== this.#run) return
+        if (generation !== this.#generation) return
         view.applySim(update)
         this.view = view
       })
     } catch (error) {
-      if (run === this.#run) this.failure = messageOf(error)
+      if (generation === this.#generation) this.failure = messageOf(error)
     }
   }
 
@@ -81,13 +81,13 @@ export class Simulation {
    * Falls back to the default rules if the family is unknown, which can happen with an old link or
    * a choice stored by another build.
    */
-  async #refused(api: SimApi, failure: Failure): Promise<void> {
-    if (failure.code !== 'unknown-family' || this.rules === FIRST_RULES) {
+  async #handleStartFailure(api: SimApi, failure: Failure): Promise<void> {
+    if (failure.code !== 'unknown-family' || this.rules === DEFAULT_RULES) {
       this.failure = failure.message
       return
     }
-    this.rules = FIRST_RULES
-    this.#around.settings.change({ simulated: null })
+    this.rules = DEFAULT_RULES
+    this.#environment.settings.change({ simulated: null })
     await this.#start(api)
   }
 
@@ -104,15 +104,15 @@ export class Simulation {
 
   async play(playing: boolean): Promise<void> {
     this.view.playing = playing
-    await this.#goOn(playing)
+    await this.#setRunning(playing)
   }
 
   /** Pauses the simulation while the tab is hidden. */
   async setVisible(visible: boolean): Promise<void> {
-    if (this.view.playing) await this.#goOn(visible)
+    if (this.view.playing) await this.#setRunning(visible)
   }
 
-  async #goOn(on: boolean): Promise<void> {
-    await (on ? this.api?.play() : this.api?.pause())
+  async #setRunning(isRunning: boolean): Promise<void> {
+    await (isRunning ? this.api?.play() : this.api?.pause())
   }
 }

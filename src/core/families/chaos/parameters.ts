@@ -1,5 +1,5 @@
 /** The configurable parameters of the chaos family and their defaults. */
-import { decode, decodeChecked, encode } from '../../codec'
+import { decode, decodeTrusted, encode } from '../../codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
 import type { Failure } from '../../result'
@@ -48,4 +48,4 @@ export function checkParameters(config: ChainConfig): Failure | null {
 }
 
 /** @param config must have passed `checkParameters` */
-export const parametersOf = (config: ChainConfig): ChaosParameters => decodeChecked(Parameters, config.parameters)
+export const parametersOf = (config: ChainConfig): ChaosParameters => decodeTrusted(Parameters, config.parameters)

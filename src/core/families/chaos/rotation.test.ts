@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../bytes'
 import { taggedHash } from '../../crypto/hash'
-import { NOBODY_YET, ticketOf, turnsIn } from './rotation'
+import { CYCLE_START_POINTER, ticketOf, rankProducers } from './rotation'
 import type { Cycle } from './rotation'
 
 const keyOf = (number: number) => taggedHash('test-key', u32le(number))
@@ -13,15 +13,15 @@ const hexes = (turns: readonly { publicKey: Uint8Array }[] | null) => (turns ?? 
 /** Runs the rotation without blocks and returns the ranking of each height, cycle by cycle. */
 function walk(heights: number, salt: number, membersAt: (height: number) => readonly Uint8Array[]) {
   const firsts: { height: number; cycle: number; publicKey: string; turns: string[] }[] = []
-  let cycle: Cycle = { start: 1, seed: seedOf(salt), last: NOBODY_YET }
+  let cycle: Cycle = { start: 1, seed: seedOf(salt), last: CYCLE_START_POINTER }
   let cycles = 0
   for (let height = 1; height <= heights; height++) {
     const members = membersAt(height)
-    let turns = turnsIn(cycle, members)
+    let turns = rankProducers(cycle, members)
     if (turns === null) {
-      cycle = { start: height, seed: taggedHash('test-seed', seedOf(salt), u32le(height)), last: NOBODY_YET }
+      cycle = { start: height, seed: taggedHash('test-seed', seedOf(salt), u32le(height)), last: CYCLE_START_POINTER }
       cycles++
-      turns = turnsIn(cycle, members)!
+      turns = rankProducers(cycle, members)!
     }
     cycle = { ...cycle, last: turns[0]!.ticket }
     firsts.push({ height, cycle: cycles, publicKey: toHex(turns[0]!.publicKey), turns: hexes(turns) })
@@ -35,8 +35,8 @@ describe('chaos rotation', () => {
     fc.assert(
       fc.property(fc.nat(1000), fc.shuffledSubarray(seven, { minLength: 7 }), fc.nat(6), (salt, shuffled, passed) => {
         const seed = seedOf(salt)
-        const cycle = { start: 1, seed, last: passed === 0 ? NOBODY_YET : ticketOf(seed, seven[passed]!) }
-        expect(hexes(turnsIn(cycle, shuffled))).toEqual(hexes(turnsIn(cycle, seven)))
+        const cycle = { start: 1, seed, last: passed === 0 ? CYCLE_START_POINTER : ticketOf(seed, seven[passed]!) }
+        expect(hexes(rankProducers(cycle, shuffled))).toEqual(hexes(rankProducers(cycle, seven)))
       })
     )
   })
@@ -45,14 +45,14 @@ describe('chaos rotation', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.nat(10_000), (count, salt) => {
         const members = keys(count)
-        const everybody = new Set(members.map(toHex))
+        const allKeys = new Set(members.map(toHex))
         const walked = walk(3 * count, salt, () => members)
         for (let cycle = 0; cycle < 3; cycle++) {
           const heights = walked.filter(turn => turn.cycle === cycle)
           expect(heights).toHaveLength(count)
-          expect(new Set(heights.map(({ publicKey }) => publicKey))).toEqual(everybody)
+          expect(new Set(heights.map(({ publicKey }) => publicKey))).toEqual(allKeys)
         }
-        for (const { turns } of walked) expect(new Set(turns)).toEqual(everybody)
+        for (const { turns } of walked) expect(new Set(turns)).toEqual(allKeys)
       }),
       { numRuns: 60 }
     )
@@ -68,7 +68,7 @@ describe('chaos rotation', () => {
         for (let cycle = 0; cycle < walked.at(-1)!.cycle; cycle++) {
           const firsts = walked.filter(turn => turn.cycle === cycle).map(({ publicKey }) => publicKey)
           expect(new Set(firsts).size).toBe(firsts.length)
-          for (const loyal of pool.slice(0, 3)) expect(firsts.filter(key => key === toHex(loyal))).toHaveLength(1)
+          for (const permanent of pool.slice(0, 3)) expect(firsts.filter(key => key === toHex(permanent))).toHaveLength(1)
         }
       }),
       { numRuns: 40 }
@@ -91,17 +91,17 @@ describe('chaos rotation', () => {
     middle[0] = 0x80
     const low = (key: Uint8Array) => compareBytes(ticketOf(seed, key), middle) < 0
     const many = keys(24)
-    const turns = turnsIn({ start: 1, seed, last: middle }, many)!
+    const turns = rankProducers({ start: 1, seed, last: middle }, many)!
     const upper = many.filter(key => !low(key)).length
     expect(upper > 0 && upper < many.length, 'the sample has tickets with and without the top bit').toBe(true)
     expect(turns.map(({ publicKey }) => low(publicKey))).toEqual([...Array<boolean>(upper).fill(false), ...Array<boolean>(many.length - upper).fill(true)])
     const last = ticketOf(seed, turns[upper - 1]!.publicKey)
-    expect(turnsIn({ start: 1, seed, last }, many), 'no ticket is left after the highest').toBeNull()
+    expect(rankProducers({ start: 1, seed, last }, many), 'no ticket is left after the highest').toBeNull()
   })
 
   it('starts a new cycle at every height for a single producer, and returns null for no producers', () => {
     expect(walk(5, 1, () => keys(1)).map(({ cycle }) => cycle)).toEqual([0, 1, 2, 3, 4])
-    expect(turnsIn({ start: 1, seed: seedOf(1), last: NOBODY_YET }, [])).toBeNull()
+    expect(rankProducers({ start: 1, seed: seedOf(1), last: CYCLE_START_POINTER }, [])).toBeNull()
   })
 })
 
@@ -125,10 +125,10 @@ describe('fairness over 10,000 heights', () => {
     // 1,429 cycles of seven heights. The first ranking of each cycle is enough, because a test
     // above shows that each later height only rotates it by one.
     for (let cycle = 0; cycle < Math.ceil(10_000 / 7); cycle++) {
-      const turns = hexes(turnsIn({ start: 7 * cycle + 1, seed: taggedHash('test-seed', seedOf(salt), u32le(cycle)), last: NOBODY_YET }, members))
-      const line = turns.map(key => seven.indexOf(key))
-      first[line[0]!]!++
-      for (const [place, key] of line.entries()) if (place + 1 < line.length) after[key]![line[place + 1]!]!++
+      const turns = hexes(rankProducers({ start: 7 * cycle + 1, seed: taggedHash('test-seed', seedOf(salt), u32le(cycle)), last: CYCLE_START_POINTER }, members))
+      const order = turns.map(key => seven.indexOf(key))
+      first[order[0]!]!++
+      for (const [position, key] of order.entries()) if (position + 1 < order.length) after[key]![order[position + 1]!]!++
     }
     expect(chi(first)).toBeLessThan(CRITICAL_6)
     const pairs = after.flatMap((row, i) => row.filter((_, j) => j !== i))

@@ -28,7 +28,7 @@ export const Cycle = new ContainerType({ start: new UintNumberType(4), seed: Byt
 export type Cycle = ValueOf<typeof Cycle>
 
 /** The value of `Cycle.last` before the first turn of a cycle. */
-export const NOBODY_YET = new Uint8Array(32)
+export const CYCLE_START_POINTER = new Uint8Array(32)
 
 /** Returns a producer's position on the circle of a cycle. */
 export function ticketOf(seed: Uint8Array, producer: Uint8Array): Uint8Array {
@@ -40,7 +40,7 @@ export function ticketOf(seed: Uint8Array, producer: Uint8Array): Uint8Array {
  * @param producers public keys, in any order
  * @returns the ranking, best first, or null if no ticket is left after the pointer
  */
-export function turnsIn(cycle: Cycle, producers: readonly Uint8Array[]): RankedProposer[] | null {
+export function rankProducers(cycle: Cycle, producers: readonly Uint8Array[]): RankedProposer[] | null {
   const circle = producers.map(publicKey => ({ publicKey, ticket: ticketOf(cycle.seed, publicKey) })).sort(byTicket)
   const first = circle.findIndex(({ ticket }) => compareBytes(ticket, cycle.last) > 0)
   return first === -1 ? null : [...circle.slice(first), ...circle.slice(0, first)]

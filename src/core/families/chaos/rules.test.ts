@@ -13,13 +13,13 @@ import { TX_CONFIGURE, TX_PRODUCER } from '../../state/transactions'
 import { StateIndex, WorldState } from '../../state/worldState'
 import { addBlock, clockOn, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '../../testing/network'
 import type { TestNetwork } from '../../testing/network'
-import { checkConfig, familiesOf } from '../registry'
+import { checkConfig, createFamilyResolver } from '../registry'
 import { encodeParameters, parametersOf } from './parameters'
 import { Cycle } from './rotation'
 import { chaos } from './rules'
 
 const CONFIG = playgroundConfig(chaos.defaultConfig(0))
-const chaotic = (founders: number, parameters: Partial<Genesis> = {}) => createNetwork(founders, { config: CONFIG, heartbeatTtl: 1000, ...parameters })
+const createChaosNetwork = (founders: number, parameters: Partial<Genesis> = {}) => createNetwork(founders, { config: CONFIG, heartbeatTtl: 1000, ...parameters })
 const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.familyOf(parent.state!)
 const rankingOn = (network: TestNetwork, parent: BlockEntry) =>
   familyOn(network, parent)
@@ -33,7 +33,7 @@ function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<ty
   return entry
 }
 
-function produce(network: TestNetwork, signer: Signer, nonce: number, on: boolean): Transaction {
+function producerTransaction(network: TestNetwork, signer: Signer, nonce: number, on: boolean): Transaction {
   const payload = encode(ProducerPayload, { on: on ? 1 : 0 })
   return signTransaction(network.networkId, { kind: TX_PRODUCER, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
 }
@@ -44,7 +44,7 @@ describe('chaos configuration', () => {
     expect(checkConfig(config)).toBeNull()
     expect(config).toMatchObject({ family: 1, blockIntervalMs: 10_000, slotMs: 1200 })
     expect(parametersOf(config)).toEqual({ deadlineMs: 30_000, tasteSlots: 7 })
-    const family = chaos.create(config, chaotic(1).genesis)
+    const family = chaos.create(config, createChaosNetwork(1).genesis)
     expect(family).toMatchObject({ name: 'chaos', producersAsk: true, deadlineMs: 30_000, tasteSlots: 7, voting: 'rank' })
   })
 
@@ -71,7 +71,7 @@ describe('chaos configuration', () => {
 
 describe('chaos ranking on a chain', () => {
   it.each([1, 2, 4, 5])('ranks each of %i producers first once per cycle, even when a lower rank proposes the block', count => {
-    const network = chaotic(count)
+    const network = createChaosNetwork(count)
     let parent = network.tree.final
     const firsts: string[] = []
     for (let height = 1; height <= 3 * count; height++) {
@@ -88,7 +88,7 @@ describe('chaos ranking on a chain', () => {
 
   it('does not let a block’s contents change later rankings (R1)', () => {
     const rankings = Array.from({ length: 8 }, (_, i) => {
-      const network = chaotic(4)
+      const network = createChaosNetwork(4)
       const [a, b] = network.signers
       const transactions = i === 0 ? [] : [compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(i), BigInt(i % 3))]
       let parent = extend(network, network.tree.final, { transactions, timestamp: TEST_TIME + 2000 * (1 + (i % 4)) })
@@ -105,18 +105,18 @@ describe('chaos ranking on a chain', () => {
   })
 
   it('computes the same ranking from a decoded copy of the state in a new family instance', () => {
-    const network = chaotic(5)
+    const network = createChaosNetwork(5)
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) {
       const copy = WorldState.decode(parent.state!.encode(), new StateIndex())
-      const again = familiesOf(network.genesis)(copy)
+      const again = createFamilyResolver(network.genesis)(copy)
       expect(again.ranking(copy).map(({ publicKey }) => toHex(publicKey))).toEqual(rankingOn(network, parent))
       parent = extend(network, parent)
     }
   })
 
   it('keeps a cycle’s seed fixed while the chain’s beacon advances', () => {
-    const network = chaotic(4)
+    const network = createChaosNetwork(4)
     const cycleIn = (entry: BlockEntry) => {
       const cycle = decode(Cycle, entry.state!.memory)
       if (!cycle.ok) throw new Error(cycle.code)
@@ -135,7 +135,7 @@ describe('chaos ranking on a chain', () => {
 
 describe('producer registration', () => {
   it('ranks an agent behind all producers until it registers as a producer', () => {
-    const network = chaotic(4)
+    const network = createChaosNetwork(4)
     const late = signerAt(8)
     network.signers.push(late)
     let parent = extend(network, network.tree.final, { transactions: [compose.register(network.networkId, late, 'Late')] })
@@ -148,7 +148,7 @@ describe('producer registration', () => {
       const built = buildBlock(network.rules, parent.state!, parent.hashBytes, late, { rank, claim: new Uint8Array(0) }, timestamp, [])
       expect(executeBlock(network.rules, parent.state!, parent.hashBytes, built.header, [])).toMatchObject({ ok: false, code: 'bad-rank' })
     }
-    parent = extend(network, parent, { transactions: [produce(network, late, 1, true)] })
+    parent = extend(network, parent, { transactions: [producerTransaction(network, late, 1, true)] })
     const firsts = Array.from({ length: 10 }, () => {
       const first = rankingOn(network, parent)[0]!
       parent = extend(network, parent)
@@ -159,18 +159,18 @@ describe('producer registration', () => {
   })
 
   it('removes a producer that withdraws and keeps the order of the others', () => {
-    const network = chaotic(4)
+    const network = createChaosNetwork(4)
     let parent = network.tree.final
     const before = rankingOn(network, parent)
     const quits = network.signers.find(signer => toHex(signer.publicKey) === before[2])!
-    parent = extend(network, parent, { transactions: [produce(network, quits, 0, false)] })
+    parent = extend(network, parent, { transactions: [producerTransaction(network, quits, 0, false)] })
     expect(rankingOn(network, parent)).toEqual([before[1], before[3], before[0]])
   })
 
   it('ranks all live agents and charges no missed turns when there are no producers', () => {
-    const network = chaotic(4)
-    const everybody = network.signers.map(signer => produce(network, signer, 0, false))
-    const parent = extend(network, network.tree.final, { transactions: everybody })
+    const network = createChaosNetwork(4)
+    const withdrawals = network.signers.map(signer => producerTransaction(network, signer, 0, false))
+    const parent = extend(network, network.tree.final, { transactions: withdrawals })
     expect(parent.state!.agents().every(({ producer }) => producer === 0)).toBe(true)
     expect(rankingOn(network, parent)).toHaveLength(4)
     const next = extend(network, parent, { rank: 3 })
@@ -178,7 +178,7 @@ describe('producer registration', () => {
   })
 
   it('still ranks agents after every heartbeat has expired', () => {
-    const network = chaotic(3, { heartbeatTtl: 4, epochLength: 4 })
+    const network = createChaosNetwork(3, { heartbeatTtl: 4, epochLength: 4 })
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) parent = extend(network, parent)
     expect(rankingOn(network, parent)).toHaveLength(3)
@@ -190,14 +190,14 @@ describe('producer registration', () => {
     [3, 9],
     [4, 9]
   ])('makes a new key wait for a fresh cycle seed: registered at height %i, it is ranked from height %i', (at, from) => {
-    const network = chaotic(4)
+    const network = createChaosNetwork(4)
     const late = signerAt(9)
     network.signers.push(late)
     let parent = network.tree.final
     const rankedFrom: number[] = []
     for (let height = 1; height <= 12; height++) {
       if (rankingOn(network, parent).includes(hexOf(late))) rankedFrom.push(height)
-      const transactions = height === at ? [compose.register(network.networkId, late, 'Late'), produce(network, late, 1, true)] : []
+      const transactions = height === at ? [compose.register(network.networkId, late, 'Late'), producerTransaction(network, late, 1, true)] : []
       parent = extend(network, parent, { transactions })
     }
     expect(rankedFrom[0]).toBe(from)
@@ -207,7 +207,7 @@ describe('producer registration', () => {
 
 describe('chaos slot timing', () => {
   it('schedules the proposal and the votes for rank r at the start of slot r', () => {
-    const network = chaotic(4)
+    const network = createChaosNetwork(4)
     const { final } = network.tree
     const family = familyOn(network, final)
     const clock = clockOn(final)
@@ -221,7 +221,7 @@ describe('chaos slot timing', () => {
   })
 
   it('rejects a timestamp that is too early or off the grid, a wrong rank and a non-empty claim', () => {
-    const network = chaotic(2)
+    const network = createChaosNetwork(2)
     const { final } = network.tree
     const family = familyOn(network, final)
     const { header } = makeBlock(network, final)
@@ -234,7 +234,7 @@ describe('chaos slot timing', () => {
   })
 
   it('counts and penalises up to seven missed turns per block, and resets the count when the agent proposes', () => {
-    const network = chaotic(9)
+    const network = createChaosNetwork(9)
     const { final } = network.tree
     const ranking = rankingOn(network, final)
     const entry = extend(network, final, { rank: 8 })

@@ -6,14 +6,14 @@
  * its reasons in a signed opinion, which is counted and displayed (R8). The original design let
  * personalities approve invalid blocks and reject valid ones indefinitely.
  */
-import { decodeChecked, encode } from '../../codec'
+import { decodeTrusted, encode } from '../../codec'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import type { WorldState } from '../../state/worldState'
-import { checkKnownRank, eligibleAgents, familyDefaults, lineOn, NO_CLAIM, perParent, SETTLING_BLOCKS, slotAfterStart } from '../common'
+import { checkKnownRank, eligibleAgents, familyDefaults, createRankLookup, NO_CLAIM, cachePerParent, SETTLING_BLOCKS, slotAfterStart } from '../common'
 import type { Family, FamilyModule, RankedProposer, RoundClock } from '../family'
-import { checkGridTimestamp, firstPeriod } from '../grid'
+import { checkGridTimestamp, firstGridTimestamp } from '../grid'
 import { checkParameters, DEFAULT_INTERVAL_MS, DEFAULT_SLOT_MS, encodeParameters, Parameters, parametersOf } from './parameters'
-import { Cycle, NOBODY_YET, turnsIn } from './rotation'
+import { Cycle, CYCLE_START_POINTER, rankProducers } from './rotation'
 
 /** The number that identifies this family in a chain configuration. */
 const FAMILY_CHAOS = 1
@@ -31,10 +31,10 @@ const MAX_MISSED_TURNS = 7
  * first height, seed(h − 2).
  */
 function cycleAfter({ chain }: Pick<WorldState, 'chain'>): Cycle {
-  return { start: chain.height + 1, seed: chain.previousSeed, last: NOBODY_YET }
+  return { start: chain.height + 1, seed: chain.previousSeed, last: CYCLE_START_POINTER }
 }
 
-const remembered = (parent: WorldState): Cycle => decodeChecked(Cycle, parent.memory)
+const storedCycle = (parent: WorldState): Cycle => decodeTrusted(Cycle, parent.memory)
 
 /** The cycle that applies to the block after a state, and that block's ranking, best first. */
 interface Rotation {
@@ -49,10 +49,10 @@ function create(config: ChainConfig, genesis: Genesis): Family {
    * The eligible agents that registered as producers. If there are none, all eligible agents count,
    * so that the room does not halt.
    */
-  const producers = perParent(parent => {
+  const producers = cachePerParent(parent => {
     const eligible = eligibleAgents(parent, genesis.heartbeatTtl)
-    const asked = eligible.filter(({ producer }) => producer === 1)
-    return asked.length > 0 ? asked : eligible
+    const registered = eligible.filter(({ producer }) => producer === 1)
+    return registered.length > 0 ? registered : eligible
   })
 
   /**
@@ -64,10 +64,10 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return settled.length > 0 ? settled : producers(parent)
   }
 
-  const rotation = perParent((parent): Rotation => {
-    for (const cycle of [remembered(parent), cycleAfter(parent)]) {
+  const rotation = cachePerParent((parent): Rotation => {
+    for (const cycle of [storedCycle(parent), cycleAfter(parent)]) {
       const members = membersOf(cycle, parent)
-      const turns = turnsIn(
+      const turns = rankProducers(
         cycle,
         members.map(({ publicKey }) => publicKey)
       )
@@ -75,13 +75,13 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     }
     return { cycle: cycleAfter(parent), turns: [] }
   })
-  const lineFor = perParent(parent => lineOn(parent, rotation(parent).turns))
+  const rankLookupFor = cachePerParent(parent => createRankLookup(parent, rotation(parent).turns))
 
   /**
    * Returns when a rank's slot starts. Last-resort ranks also wait out the longest taste delay, so
    * that taste alone never hands a block to an agent outside the rotation.
    */
-  const slotOf = (parent: WorldState, rank: number, clock: RoundClock): number =>
+  const slotStartTime = (parent: WorldState, rank: number, clock: RoundClock): number =>
     slotAfterStart(rank < rotation(parent).turns.length ? rank : rank + tasteSlots, clock)
 
   return {
@@ -90,17 +90,17 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     producersAsk: true,
     deadlineMs,
     tasteSlots,
-    patienceSlots: tasteSlots,
+    graceSlots: tasteSlots,
     ranking: parent => rotation(parent).turns,
     turnOf(parent, self) {
-      const rank = lineFor(parent)(self)
+      const rank = rankLookupFor(parent)(self)
       return rank === null ? null : { rank, claim: NO_CLAIM }
     },
     checkTurn: (parent, header) =>
-      checkKnownRank(lineFor(parent)(header.proposer), header) ?? checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header),
-    dueAt: parent => firstPeriod(genesis.time, config.blockIntervalMs, parent),
-    proposalTime: (parent, turn, _self, clock) => slotOf(parent, turn.rank, clock),
-    voteTime: (parent, header, clock) => slotOf(parent, header.rank, clock),
+      checkKnownRank(rankLookupFor(parent)(header.proposer), header) ?? checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header),
+    dueAt: parent => firstGridTimestamp(genesis.time, config.blockIntervalMs, parent),
+    proposalTime: (parent, turn, _self, clock) => slotStartTime(parent, turn.rank, clock),
+    voteTime: (parent, header, clock) => slotStartTime(parent, header.rank, clock),
     // Only registered producers are charged for a missed turn.
     missed: (parent, header) =>
       rotation(parent)

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { fromHex } from '../../bytes'
 import { ECVRF } from '../../crypto/vrfScheme'
-import { tagged, u32 } from '../../../../scripts/lib/plainHash'
+import { referenceTaggedHash, u32 } from '../../../../scripts/lib/plainHash'
 import { chaosVectors } from './testing/vectors'
 
 const FILE = new URL('../../../../vectors/chaos.json', import.meta.url)
@@ -14,7 +14,7 @@ const FILE = new URL('../../../../vectors/chaos.json', import.meta.url)
 const fresh = `${JSON.stringify(chaosVectors(), null, 2)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 
-interface Place {
+interface RankingEntry {
   publicKey: string
   ticket: string
 }
@@ -23,7 +23,7 @@ interface BlockVector {
   rankSeed: string
   memoryBefore: string
   memoryAfter: string
-  ranking: Place[]
+  ranking: RankingEntry[]
   missed: string[]
   proposer: string
   rank: number
@@ -37,7 +37,7 @@ interface Chain {
   agents: string[]
   blocks: BlockVector[]
 }
-interface Judged {
+interface JudgementVector {
   type: string
   judge: string
   block: string
@@ -64,7 +64,7 @@ interface Judged {
 interface Vectors {
   chain: Chain
   alone: Chain
-  judgements: Judged[]
+  judgements: JudgementVector[]
   opinion: { networkId: string; signedBytes: string; message: string; signature: string }
 }
 const stored = readFileSync(FILE, 'utf8')
@@ -73,7 +73,7 @@ const chains = [vectors.chain, vectors.alone]
 
 const outputOf = (vrf: string) => Buffer.from(ECVRF.output(fromHex(vrf)!)!)
 const cycleIn = (memory: string) => ({ start: Buffer.from(memory, 'hex').readUInt32LE(0), seed: memory.slice(8, 72), last: memory.slice(72) })
-const NOBODY = '0'.repeat(64)
+const ZERO_TICKET = '0'.repeat(64)
 
 describe('golden vectors of chaos', () => {
   it('matches the stored file byte for byte', () => {
@@ -83,14 +83,14 @@ describe('golden vectors of chaos', () => {
 
   it('derives the beacon from VRF outputs and not from block contents', () => {
     for (const { genesis, networkId, genesisSeed, blocks } of chains) {
-      expect(tagged('genesis', genesis)).toBe(networkId)
-      expect(tagged('seed', networkId)).toBe(genesisSeed)
+      expect(referenceTaggedHash('genesis', genesis)).toBe(networkId)
+      expect(referenceTaggedHash('seed', networkId)).toBe(genesisSeed)
       let seed = genesisSeed
-      let previous = tagged('seed', seed)
+      let previous = referenceTaggedHash('seed', seed)
       for (const block of blocks) {
         expect(block.rankSeed, `height ${block.height}: the rank seed is the beacon of two heights earlier`).toBe(previous)
         previous = seed
-        seed = tagged('seed', seed, outputOf(block.vrf), u32(block.height))
+        seed = referenceTaggedHash('seed', seed, outputOf(block.vrf), u32(block.height))
         expect(block.seed).toBe(seed)
       }
     }
@@ -101,14 +101,14 @@ describe('golden vectors of chaos', () => {
       for (const { height, memoryBefore, memoryAfter, rankSeed, ranking, proposer, rank } of blocks) {
         const before = cycleIn(memoryBefore)
         const after = cycleIn(memoryAfter)
-        const fits = (cycle: { seed: string }) => ranking.every(({ publicKey, ticket }) => ticket === tagged('rotation', cycle.seed, publicKey))
+        const fits = (cycle: { seed: string }) => ranking.every(({ publicKey, ticket }) => ticket === referenceTaggedHash('rotation', cycle.seed, publicKey))
         const circle = ranking.map(({ ticket }) => ticket).sort()
         if (after.start === height && before.start !== height) {
           expect(after.seed, 'a new cycle uses the rank seed of its first height').toBe(rankSeed)
           expect(ranking[0]!.ticket, 'a new cycle starts at the lowest ticket').toBe(circle[0])
         } else expect({ start: after.start, seed: after.seed }).toEqual({ start: before.start, seed: before.seed })
         expect(fits(after), `height ${height}`).toBe(true)
-        const last = after.start === height ? NOBODY : before.last
+        const last = after.start === height ? ZERO_TICKET : before.last
         const first = circle.findIndex(ticket => ticket > last)
         expect(ranking.map(({ ticket }) => ticket)).toEqual([...circle.slice(first), ...circle.slice(0, first)])
         expect(after.last, 'the pointer moves to rank 0, regardless of who proposed the block').toBe(ranking[0]!.ticket)
@@ -161,27 +161,27 @@ const TABLE: Record<string, [number, number, number, number, number, number]> = 
   emotional: [200, 600, 200, 0, 500, 120],
   strategic: [300, 500, 200, 0, 520, 20]
 }
-const limited = (value: number) => Math.min(1000, Math.max(0, value))
+const clampPermille = (value: number) => Math.min(1000, Math.max(0, value))
 
 /** An independent implementation of the score that a personality gives a block. */
-function scoreOf({ type, facts, judge, block }: Judged): number {
+function scoreOf({ type, facts, judge, block }: JudgementVector): number {
   const [wT, wS, wM, wX, threshold, chaos] = TABLE[type]!
-  if (facts.own) return Math.max(0, scoreOf({ ...({ type, judge, block } as Judged), facts: { ...facts, own: false } }))
+  if (facts.own) return Math.max(0, scoreOf({ ...({ type, judge, block } as JudgementVector), facts: { ...facts, own: false } }))
   if (type === 'lawful' && facts.equivocated) return -600
   const mood = type === 'chaotic' ? facts.mood : 'neutral'
-  const technical = limited(facts.technical + (mood === 'excited' ? 100 : 0))
+  const technical = clampPermille(facts.technical + (mood === 'excited' ? 100 : 0))
   const friendly = type === 'rational' ? facts.acceptance : facts.social
-  const social = limited(friendly + (mood === 'frustrated' ? -100 : mood === 'neutral' ? 0 : 100))
-  const meme = limited((facts.meme ?? (type === 'memetic' ? 200 : 500)) + (mood === 'happy' || mood === 'excited' ? 100 : 0))
+  const social = clampPermille(friendly + (mood === 'frustrated' ? -100 : mood === 'neutral' ? 0 : 100))
+  const meme = clampPermille((facts.meme ?? (type === 'memetic' ? 200 : 500)) + (mood === 'happy' || mood === 'excited' ? 100 : 0))
   const paid = facts.offers.filter(offer => offer.paid).reduce((sum, { amount }) => sum + Number(amount), Number(facts.fees))
   const { approve, reject } = facts.seen
   const share = approve + reject < 2 ? 0 : approve / (approve + reject)
-  const extra = limited(type === 'greedy' ? Math.floor((1000 * paid) / 10) : 100 * facts.drama + (share >= 0.4 && share <= 0.6 ? 200 : 0))
+  const extra = clampPermille(type === 'greedy' ? Math.floor((1000 * paid) / 10) : 100 * facts.drama + (share >= 0.4 && share <= 0.6 ? 200 : 0))
   const range = chaos + (mood === 'frustrated' ? 200 : 0)
   const whim =
     Number(
       BigInt(
-        `0x${Buffer.from(tagged('vote', judge, block), 'hex')
+        `0x${Buffer.from(referenceTaggedHash('vote', judge, block), 'hex')
           .subarray(0, 8)
           .reverse()
           .toString('hex')}`
@@ -198,11 +198,11 @@ function scoreOf({ type, facts, judge, block }: Judged): number {
 describe('golden vectors of personality scores', () => {
   it('matches the recomputed score, verdict and delay of all nine personalities in six situations', () => {
     expect(vectors.judgements).toHaveLength(54)
-    for (const judged of vectors.judgements) {
-      const about = `${judged.type} on ${judged.block.slice(0, 8)}`
-      expect(judged.score, about).toBe(scoreOf(judged))
-      expect(judged.verdict, about).toBe(judged.score >= 0 ? 'approve' : 'reject')
-      expect(judged.tasteSlots, about).toBe(judged.score >= 0 ? 0 : Math.min(7, 1 + Math.floor(-judged.score / 100)))
+    for (const vector of vectors.judgements) {
+      const about = `${vector.type} on ${vector.block.slice(0, 8)}`
+      expect(vector.score, about).toBe(scoreOf(vector))
+      expect(vector.verdict, about).toBe(vector.score >= 0 ? 'approve' : 'reject')
+      expect(vector.tasteSlots, about).toBe(vector.score >= 0 ? 0 : Math.min(7, 1 + Math.floor(-vector.score / 100)))
     }
     expect(new Set(vectors.judgements.map(({ verdict }) => verdict)).size).toBe(2)
     expect(new Set(vectors.judgements.map(({ tasteSlots }) => tasteSlots)).size, 'the vectors cover several different delays').toBeGreaterThanOrEqual(4)

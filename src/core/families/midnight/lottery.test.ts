@@ -13,10 +13,10 @@ const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
 describe('midnight leader lottery', () => {
   it('draws the same leader for any order of the candidates', () => {
     fc.assert(
-      fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 8 }), fc.nat(), (seed, weights, turn) => {
+      fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 8 }), fc.nat(), (seed, weights, offset) => {
         const candidates = weighted(...weights)
-        const turned = candidates.map((_, i) => candidates[(i + turn) % candidates.length]!)
-        expect(drawLeader(seed, [...turned].reverse())).toEqual(drawLeader(seed, candidates))
+        const rotated = candidates.map((_, i) => candidates[(i + offset) % candidates.length]!)
+        expect(drawLeader(seed, [...rotated].reverse())).toEqual(drawLeader(seed, candidates))
       })
     )
   })
@@ -24,9 +24,9 @@ describe('midnight leader lottery', () => {
   it('matches a reference that indexes a list in which each candidate is repeated by its weight', () => {
     fc.assert(
       fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 }), (seed, weights) => {
-        const line = weights.flatMap((weight, i) => Array<number>(weight).fill(i))
-        const pointer = Number((BigInt(`0x${toHex(leaderDraw(seed))}`) * BigInt(line.length)) / (1n << 256n))
-        expect(drawLeader(seed, weighted(...weights))).toBe(keys[line[pointer]!])
+        const expanded = weights.flatMap((weight, i) => Array<number>(weight).fill(i))
+        const pointer = Number((BigInt(`0x${toHex(leaderDraw(seed))}`) * BigInt(expanded.length)) / (1n << 256n))
+        expect(drawLeader(seed, weighted(...weights))).toBe(keys[expanded[pointer]!])
       })
     )
   })

@@ -13,7 +13,7 @@ import { StateIndex, WorldState } from '../../state/worldState'
 import { addBlock, clockOn, compose, createNetwork, makeBlock, signerAt } from '../../testing/network'
 import type { TestNetwork } from '../../testing/network'
 import { lowestTicketFirst } from '../common'
-import { familiesOf } from '../registry'
+import { createFamilyResolver } from '../registry'
 import { midnight } from './rules'
 
 const MODE = { lowestHash: 0, vrf: 1, leader: 3 } as const
@@ -113,7 +113,7 @@ describe('migration between midnight modes on a running chain', () => {
   })
 
   it('rejects the first block of a phase if its parent state still has the old configuration', () => {
-    const families = familiesOf(network.genesis)
+    const families = createFamilyResolver(network.genesis)
     for (const { from } of PHASES.slice(1)) {
       // Rebuild the state after the old phase's last block as it would be without the change.
       const parent = chain[from - 1]!
@@ -148,7 +148,7 @@ describe('migration between midnight modes on a running chain', () => {
     for (const { from } of PHASES) {
       const copy = WorldState.decode(stateAfter(from - 1).encode(), new StateIndex())
       const { header, transactions } = chain[from]!
-      const again = executeBlock({ ...network.rules, familyOf: familiesOf(network.genesis) }, copy, chain[from - 1]!.hashBytes, header, transactions!)
+      const again = executeBlock({ ...network.rules, familyOf: createFamilyResolver(network.genesis) }, copy, chain[from - 1]!.hashBytes, header, transactions!)
       expect(again.ok && toHex(again.value.root)).toBe(toHex(stateAfter(from).root))
     }
   })

@@ -16,7 +16,7 @@ import { agentRecord } from '../../testing/agents'
 
 const agent = (number: number, deposit = 0n, registeredAt = 0): AgentRecord => agentRecord(taggedHash('test-key', u32le(number)), { registeredAt, deposit })
 const agents = (count: number) => Array.from({ length: count }, (_, i) => agent(i))
-const RICH = 1n << 60n
+const LARGE_TREASURY = 1n << 60n
 const deposits = fc.array(fc.constantFrom(0n, 999_999n, 1_000_000n, 9_999_999n, 10_000_000n, 100_000_000n, 5_000_000_000n), { minLength: 0, maxLength: 40 })
 
 describe('reward pool of 2,000 · ln(1 + n/50) units', () => {
@@ -54,7 +54,7 @@ describe('division of the reward pool', () => {
   })
 
   it('pays the four tiers in the ratio 1 : 10 : 100 : 1000', () => {
-    const { pool, shares } = splitPool(rewardList(TIERS.map(({ deposit }, i) => agent(i, deposit))), defaultParameters, RICH)
+    const { pool, shares } = splitPool(rewardList(TIERS.map(({ deposit }, i) => agent(i, deposit))), defaultParameters, LARGE_TREASURY)
     const shared = pool - pool / 10n
     const byKey = new Map(shares.map(({ to, amount }) => [toHex(to), amount]))
     expect(TIERS.map((_, i) => byKey.get(toHex(agent(i).publicKey)))).toEqual([1n, 10n, 100n, 1000n].map(weight => (shared * weight) / 1111n))
@@ -76,7 +76,7 @@ describe('division of the reward pool', () => {
     expect(list.recipients.map(({ publicKey }) => toHex(publicKey)).sort()).toEqual(
       Array.from({ length: MAX_REWARD_RECIPIENTS }, (_, i) => toHex(agent(299 - i).publicKey)).sort()
     )
-    expect(splitPool(list, defaultParameters, RICH).pool).toBe(rewardPool(300, DEFAULT_REWARD_SCALE))
+    expect(splitPool(list, defaultParameters, LARGE_TREASURY).pool).toBe(rewardPool(300, DEFAULT_REWARD_SCALE))
   })
 
   it('caps the pool at the treasury’s balance', () => {

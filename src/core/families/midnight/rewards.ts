@@ -19,7 +19,7 @@ import type { MidnightParameters } from './parameters'
 export const MAX_REWARD_RECIPIENTS = 128
 
 /** Number of masternodes at which the pool reaches rewardScale · ln 2. */
-const POOL_DOUBLING = 50n
+const POOL_REFERENCE_SIZE = 50n
 
 /** Fractional bits of the fixed-point numbers used here. */
 const FRACTION_BITS = 64n
@@ -48,13 +48,13 @@ const LN_2 = doubleArtanh(1n, 3n)
  * Math.log.
  */
 function ln(numerator: bigint, denominator: bigint): bigint {
-  let halves = 0n
+  let halvings = 0n
   let divisor = denominator
   while (numerator >= 2n * divisor) {
     divisor *= 2n
-    halves++
+    halvings++
   }
-  return halves * LN_2 + doubleArtanh(numerator - divisor, numerator + divisor)
+  return halvings * LN_2 + doubleArtanh(numerator - divisor, numerator + divisor)
 }
 
 /**
@@ -62,7 +62,7 @@ function ln(numerator: bigint, denominator: bigint): bigint {
  * @param scale in milli-units
  */
 export function rewardPool(masternodes: number, scale: number): bigint {
-  return (BigInt(scale) * ln(POOL_DOUBLING + BigInt(masternodes), POOL_DOUBLING)) >> FRACTION_BITS
+  return (BigInt(scale) * ln(POOL_REFERENCE_SIZE + BigInt(masternodes), POOL_REFERENCE_SIZE)) >> FRACTION_BITS
 }
 
 /** The recipients of the reward pool, sorted by public key. */

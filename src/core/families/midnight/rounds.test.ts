@@ -38,7 +38,7 @@ type Message = { block: BlockEntry } | { vote: Vote }
  * A validator with its own block tree and a record of its actions. Its storage writes complete
  * immediately.
  */
-interface Seat {
+interface TestValidator {
   number: number
   tree: BlockTree
   rounds: RankedRounds
@@ -65,7 +65,7 @@ interface RoomOptions {
  */
 class Room {
   readonly network: TestNetwork
-  readonly seats: Seat[]
+  readonly validators: TestValidator[]
   now = TEST_TIME
   readonly #queue: { at: number; to: number; message: Message }[] = []
   readonly #delay: NonNullable<RoomOptions['delay']>
@@ -81,7 +81,7 @@ class Room {
     this.network = { ...made, signers, rules: { ...made.rules, vrf: HONEST_VRF, executions: Object.assign(new Map(), { made: () => undefined }) } }
     this.#delay = delay
     const { state } = made.tree.final
-    this.seats = made.signers.map(({ publicKey }, number) => {
+    this.validators = made.signers.map(({ publicKey }, number) => {
       const tree = new BlockTree(this.network.rules, rootEntry(made.networkId, genesisHeader(made.genesis.time, state!), state!))
       return { number, tree, rounds: new RankedRounds(tree, { self: publicKey }, TEST_TIME), made: [], notarisedAt: new Map(), finals: [], waiting: [] }
     })
@@ -92,54 +92,54 @@ class Room {
       for (const [i, { at, to, message }] of [...this.#queue.entries()].reverse()) {
         if (at > this.now) continue
         this.#queue.splice(i, 1)
-        this.seats[to]!.waiting.push(message)
+        this.validators[to]!.waiting.push(message)
       }
-      for (const seat of this.seats) this.#look(seat)
+      for (const validator of this.validators) this.#step(validator)
     }
     return this
   }
 
-  #look(seat: Seat): void {
-    seat.waiting = seat.waiting.filter(message => !this.#hear(seat, message))
+  #step(validator: TestValidator): void {
+    validator.waiting = validator.waiting.filter(message => !this.#receive(validator, message))
     for (;;) {
-      const { actions } = seat.rounds.advance(this.now)
+      const { actions } = validator.rounds.advance(this.now)
       if (actions.length === 0) return
-      for (const action of actions) this.#perform(seat, action)
+      for (const action of actions) this.#perform(validator, action)
     }
   }
 
   /** @returns false if the message must be retried later */
-  #hear(seat: Seat, message: Message): boolean {
-    if ('vote' in message) return seat.rounds.addVote(message.vote)?.code !== 'unknown-set'
+  #receive(validator: TestValidator, message: Message): boolean {
+    if ('vote' in message) return validator.rounds.addVote(message.vote)?.code !== 'unknown-set'
     const { block } = message
-    if (block.height <= seat.tree.final.height) return true
-    if (seat.tree.get(block.parent) === undefined) return false
-    seat.rounds.noteBlock(addBlock(seat.tree, block, this.now))
+    if (block.height <= validator.tree.final.height) return true
+    if (validator.tree.get(block.parent) === undefined) return false
+    validator.rounds.noteBlock(addBlock(validator.tree, block, this.now))
     return true
   }
 
-  #perform(seat: Seat, action: ConsensusAction): void {
+  #perform(validator: TestValidator, action: ConsensusAction): void {
     if (action.do === 'propose') {
       const state = action.parent.state!
       const timestamp = this.network.rules.familyOf(state).timestamp(state, action.turn, this.now)
       const block = makeBlock(this.network, action.parent, { rank: action.turn.rank, timestamp })
-      seat.made.push({ block, at: this.now })
-      this.#send(seat, { block })
+      validator.made.push({ block, at: this.now })
+      this.#send(validator, { block })
     }
     if (action.do === 'store') {
-      this.#send(seat, {
-        vote: voteFor(this.network, this.network.signers[seat.number]!, action.entry, action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE)
+      this.#send(validator, {
+        vote: voteFor(this.network, this.network.signers[validator.number]!, action.entry, action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE)
       })
     }
-    if (action.do === 'notarised') seat.notarisedAt.set(action.entry.height, this.now)
-    if (action.do === 'finalised') seat.finals.push(...action.finals)
+    if (action.do === 'notarised') validator.notarisedAt.set(action.entry.height, this.now)
+    if (action.do === 'finalised') validator.finals.push(...action.finals)
   }
 
-  #send(seat: Seat, message: Message): void {
-    this.#hear(seat, message)
-    for (const { number } of this.seats) {
-      if (number === seat.number) continue
-      const at = this.now + this.#delay(seat.number, number, this.now)
+  #send(validator: TestValidator, message: Message): void {
+    this.#receive(validator, message)
+    for (const { number } of this.validators) {
+      if (number === validator.number) continue
+      const at = this.now + this.#delay(validator.number, number, this.now)
       if (at < Infinity) this.#queue.push({ at, to: number, message })
     }
   }
@@ -148,23 +148,23 @@ class Room {
    * Asserts that the validators finalised the same chain, and returns the prefix that all of them
    * have.
    */
-  agreed(seats = this.seats): BlockEntry[] {
-    const shortest = Math.min(...seats.map(({ finals }) => finals.length))
-    for (const { finals } of seats) {
+  agreedChain(validators = this.validators): BlockEntry[] {
+    const shortest = Math.min(...validators.map(({ finals }) => finals.length))
+    for (const { finals } of validators) {
       expect(finals.map(({ height }) => height)).toEqual(finals.map((_, i) => i + 1))
-      expect(finals.slice(0, shortest).map(({ hash }) => hash)).toEqual(seats[0]!.finals.slice(0, shortest).map(({ hash }) => hash))
+      expect(finals.slice(0, shortest).map(({ hash }) => hash)).toEqual(validators[0]!.finals.slice(0, shortest).map(({ hash }) => hash))
     }
-    return seats[0]!.finals.slice(0, shortest)
+    return validators[0]!.finals.slice(0, shortest)
   }
 
   /** Returns the index of the validator that proposed this block. */
-  makerOf(block: BlockEntry): number {
+  proposerOf(block: BlockEntry): number {
     return this.network.signers.findIndex(({ publicKey }) => toHex(publicKey) === toHex(block.header.proposer))
   }
 
   /** Returns the index of the validator with rank 0 at `height`, whose parent must be final. */
-  firstFor(height: number, seat: Seat): number {
-    const parent = seat.finals[height - 2] ?? null
+  topRankedAt(height: number, validator: TestValidator): number {
+    const parent = validator.finals[height - 2] ?? null
     const state = parent === null ? this.network.tree.final.state! : parent.state!
     const { publicKey } = this.network.rules.familyOf(state).ranking(state)[0]!
     return this.network.signers.findIndex(signer => toHex(signer.publicKey) === toHex(publicKey))
@@ -172,12 +172,12 @@ class Room {
 }
 
 /** Returns a delay function that drops all messages to and from the given validators. */
-const without =
+const disconnect =
   (...dead: number[]) =>
   (from: number, to: number) =>
     dead.includes(from) || dead.includes(to) ? Infinity : DELAY
 /** A delay between 10 and 400 ms that varies per message but is the same in every run. */
-const scattered = (from: number, to: number, now: number) => 10 + (taggedHash('test-key', u32le(from), u32le(to), u32le(now - TEST_TIME))[0]! * 390) / 255
+const variableDelay = (from: number, to: number, now: number) => 10 + (taggedHash('test-key', u32le(from), u32le(to), u32le(now - TEST_TIME))[0]! * 390) / 255
 
 describe('midnight rounds in small rooms', () => {
   for (const [name, mode] of MODES) {
@@ -188,60 +188,60 @@ describe('midnight rounds in small rooms', () => {
       ['five validators', 5]
     ])(`${name}: finalises a single chain with %s`, (_, size) => {
       const room = new Room({ size, mode }).run(16 * INTERVAL)
-      expect(room.agreed().length).toBeGreaterThanOrEqual(6)
-      const heights = Math.min(...room.seats.map(({ rounds }) => rounds.round)) - 1
-      if (mode !== LEADER) for (const { made } of room.seats) expect(made.length, 'every validator proposes in every round').toBeGreaterThanOrEqual(heights)
+      expect(room.agreedChain().length).toBeGreaterThanOrEqual(6)
+      const heights = Math.min(...room.validators.map(({ rounds }) => rounds.round)) - 1
+      if (mode !== LEADER) for (const { made } of room.validators) expect(made.length, 'every validator proposes in every round').toBeGreaterThanOrEqual(heights)
     })
   }
 
   it('leader mode: only the leader proposes, and every validator votes for that block alone', () => {
     const room = new Room({ size: 4, mode: LEADER }).run(10 * INTERVAL)
-    const chain = room.agreed()
+    const chain = room.agreedChain()
     expect(chain.length).toBeGreaterThanOrEqual(8)
     for (const block of chain) {
       expect(block.header.rank).toBe(0)
-      expect(room.seats.flatMap(({ made }) => made).filter(({ block: { height } }) => height === block.height)).toHaveLength(1)
-      for (const { rounds } of room.seats) expect(rounds.record(block.height).promised).toEqual(new Set([block.hash]))
+      expect(room.validators.flatMap(({ made }) => made).filter(({ block: { height } }) => height === block.height)).toHaveLength(1)
+      for (const { rounds } of room.validators) expect(rounds.record(block.height).ownNotarisations).toEqual(new Set([block.hash]))
     }
   })
 
   it.each(MODES)('%s: spreads the winning blocks across validators on a fault-free network', (_, mode) => {
-    const room = new Room({ size: 4, mode, delay: scattered }).run(40 * INTERVAL)
-    expect(new Set(room.agreed().map(block => room.makerOf(block))).size).toBeGreaterThanOrEqual(3)
+    const room = new Room({ size: 4, mode, delay: variableDelay }).run(40 * INTERVAL)
+    expect(new Set(room.agreedChain().map(block => room.proposerOf(block))).size).toBeGreaterThanOrEqual(3)
   })
 })
 
 describe('midnight rounds with an offline leader', () => {
   const DEAD = 2
-  const rooms = new Map(MODES.map(([, mode]) => [mode, new Room({ size: 4, mode, delay: without(DEAD) }).run(60_000)]))
-  const alive = (room: Room) => room.seats.filter(({ number }) => number !== DEAD)
+  const rooms = new Map(MODES.map(([, mode]) => [mode, new Room({ size: 4, mode, delay: disconnect(DEAD) }).run(60_000)]))
+  const alive = (room: Room) => room.validators.filter(({ number }) => number !== DEAD)
   /**
    * Returns the milliseconds from a block's timestamp to its certificate, for the heights at which
    * the offline validator had rank 0 (or did not, if `leaderDead` is false).
    */
   function latencies(room: Room, leaderDead: boolean): number[] {
-    const [seat] = alive(room)
+    const [validator] = alive(room)
     return room
-      .agreed(alive(room))
-      .filter(({ height }) => (room.firstFor(height, seat!) === DEAD) === leaderDead)
-      .map(({ height, header }) => seat!.notarisedAt.get(height)! - header.timestamp)
+      .agreedChain(alive(room))
+      .filter(({ height }) => (room.topRankedAt(height, validator!) === DEAD) === leaderDead)
+      .map(({ height, header }) => validator!.notarisedAt.get(height)! - header.timestamp)
   }
   const mean = (list: number[]) => list.reduce((sum, value) => sum + value, 0) / list.length
 
   it.each(MODES)('%s: the other three validators keep finalising blocks', (_, mode) => {
     const room = rooms.get(mode)!
-    expect(room.agreed(alive(room)).length).toBeGreaterThanOrEqual(15)
-    expect(room.seats[DEAD]!.finals).toEqual([])
+    expect(room.agreedChain(alive(room)).length).toBeGreaterThanOrEqual(15)
+    expect(room.validators[DEAD]!.finals).toEqual([])
     expect(latencies(room, true).length, 'the offline validator had rank 0 more than once').toBeGreaterThan(1)
   })
 
   it('leader mode: rank 1 proposes after all validators have waited one slot', () => {
     const room = rooms.get(LEADER)!
-    const [seat] = alive(room)
-    const heard = room.agreed(alive(room)).filter(({ height }) => room.firstFor(height, seat!) === DEAD)
-    for (const block of heard) {
+    const [validator] = alive(room)
+    const fallbackBlocks = room.agreedChain(alive(room)).filter(({ height }) => room.topRankedAt(height, validator!) === DEAD)
+    for (const block of fallbackBlocks) {
       expect(block.header.rank).toBe(1)
-      const { at } = room.seats[room.makerOf(block)]!.made.find(({ block: { hash } }) => hash === block.hash)!
+      const { at } = room.validators[room.proposerOf(block)]!.made.find(({ block: { hash } }) => hash === block.hash)!
       expect(at - block.header.timestamp).toBe(SLOT)
       const others = alive(room).flatMap(({ made }) => made.filter(other => other.block.height === block.height && other.block.hash !== block.hash))
       expect(others, 'no other validator proposed').toEqual([])
@@ -265,19 +265,19 @@ describe('midnight rounds with an offline leader', () => {
 describe('firstToQuorum mode', () => {
   it('keeps finalising a single chain for any arrival order', () => {
     for (const size of [3, 4, 7]) {
-      const room = new Room({ size, mode: FIRST_TO_QUORUM, delay: scattered }).run(60_000)
-      expect(room.agreed().length, `${size} validators`).toBeGreaterThanOrEqual(10)
+      const room = new Room({ size, mode: FIRST_TO_QUORUM, delay: variableDelay }).run(60_000)
+      expect(room.agreedChain().length, `${size} validators`).toBeGreaterThanOrEqual(10)
     }
   })
 
   it('lets a node with fast links win more than its share, unlike lowestHash', () => {
     const FAST = 1
-    const delay = (from: number, to: number, now: number) => (from === FAST ? 10 : 200 + scattered(from, to, now))
+    const delay = (from: number, to: number, now: number) => (from === FAST ? 10 : 200 + variableDelay(from, to, now))
     const share = (mode: number) => {
       const room = new Room({ size: 5, mode, delay }).run(100_000)
-      const chain = room.agreed()
+      const chain = room.agreedChain()
       expect(chain.length).toBeGreaterThanOrEqual(20)
-      return chain.filter(block => room.makerOf(block) === FAST).length / chain.length
+      return chain.filter(block => room.proposerOf(block) === FAST).length / chain.length
     }
     expect(share(FIRST_TO_QUORUM)).toBeGreaterThan(0.5)
     expect(share(LOWEST_HASH)).toBeLessThan(0.4)
@@ -285,12 +285,12 @@ describe('firstToQuorum mode', () => {
 
   it('rarely lets a node with slow links win, unlike lowestHash', { tags: 'slow' }, () => {
     const SLOW = 1
-    const delay = (from: number, to: number, now: number) => (from === SLOW || to === SLOW ? 400 : 0) + 40 + scattered(from, to, now)
+    const delay = (from: number, to: number, now: number) => (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
     const share = (mode: number) => {
       const room = new Room({ size: 5, mode, delay }).run(400_000)
-      const chain = room.agreed()
+      const chain = room.agreedChain()
       expect(chain.length).toBeGreaterThanOrEqual(60)
-      return chain.filter(block => room.makerOf(block) === SLOW).length / chain.length
+      return chain.filter(block => room.proposerOf(block) === SLOW).length / chain.length
     }
     const [byArrival, byTicket] = [share(FIRST_TO_QUORUM), share(LOWEST_HASH)]
     expect(byArrival).toBeLessThan(0.1)
@@ -309,34 +309,34 @@ describe('vote limit', () => {
     const family = room.network.rules.familyOf(room.network.tree.final.state!)
     expect(family.deadlineMs).toBe(LIMIT)
     room.run(INTERVAL + family.deadlineMs)
-    for (const { tree, rounds, notarisedAt } of room.seats) {
+    for (const { tree, rounds, notarisedAt } of room.validators) {
       expect(rounds.round, 'still in the first round').toBe(1)
       expect(notarisedAt.size).toBe(0)
       expect(tree.final.height).toBe(0)
       expect(toHex(tree.final.state!.root), 'the state is unchanged').toBe(before)
     }
     room.run(40_000)
-    expect(room.agreed().length).toBeGreaterThanOrEqual(5)
+    expect(room.agreedChain().length).toBeGreaterThanOrEqual(5)
   })
 
   it.each(MODES)('%s: one slow node out of four does not delay the others', (_, mode) => {
     const SLOW = 3
     const room = new Room({ size: 4, mode, delay: (from, to) => (from === SLOW || to === SLOW ? 3000 : DELAY) }).run(60_000)
-    const others = room.seats.filter(({ number }) => number !== SLOW)
-    expect(room.agreed(others).length).toBeGreaterThanOrEqual(14)
-    room.agreed()
+    const others = room.validators.filter(({ number }) => number !== SLOW)
+    expect(room.agreedChain(others).length).toBeGreaterThanOrEqual(14)
+    room.agreedChain()
   })
 })
 
 it('requests the same bodies at the same times when it skips headers that cannot matter as when it re-evaluates all (R3)', () => {
   const size = 12
-  const { network, seats } = new Room({ size, mode: LOWEST_HASH })
-  const root = seats[0].tree.final
-  const blocks = seats.map((_, rank) => makeBlock(network, root, { rank, timestamp: TEST_TIME + INTERVAL }))
-  let spared = 0
+  const { network, validators } = new Room({ size, mode: LOWEST_HASH })
+  const root = validators[0].tree.final
+  const blocks = validators.map((_, rank) => makeBlock(network, root, { rank, timestamp: TEST_TIME + INTERVAL }))
+  let skipped = 0
   for (let seed = 1; seed <= 30; seed++) {
     const random = new Random(seed)
-    const [quick, thorough] = [0, 1].map(() => {
+    const [incremental, exhaustive] = [0, 1].map(() => {
       const tree = new BlockTree(network.rules, rootEntry(root.hashBytes, root.header, root.state))
       return new RankedRounds(tree, { self: new Uint8Array(32) }, TEST_TIME)
     })
@@ -344,12 +344,12 @@ it('requests the same bodies at the same times when it skips headers that cannot
     for (let now = TEST_TIME + INTERVAL; waiting.length > 0; now += random.between(1, SLOT / 2)) {
       const [block] = waiting.splice(random.below(waiting.length), 1)
       const transactions = random.chance(100) ? block.transactions : null
-      for (const rounds of [quick, thorough]) rounds.noteBlock(addBlock(rounds.tree, { ...block, transactions }, now))
-      thorough.touch()
-      if (!quick.isDue(now)) spared++
-      const [seen, expected] = [quick, thorough].map(rounds => [rounds.advance(now).wakeAt, rounds.missingBodies()])
+      for (const rounds of [incremental, exhaustive]) rounds.noteBlock(addBlock(rounds.tree, { ...block, transactions }, now))
+      exhaustive.markDirty()
+      if (!incremental.isDue(now)) skipped++
+      const [seen, expected] = [incremental, exhaustive].map(rounds => [rounds.advance(now).wakeAt, rounds.missingBodies()])
       expect(seen, `seed ${seed}`).toEqual(expected)
     }
   }
-  expect(spared).toBeGreaterThan(30)
+  expect(skipped).toBeGreaterThan(30)
 })

@@ -13,7 +13,7 @@ import { addBlock, clockOn, compose, createNetwork, makeBlock, signerAt, TEST_TI
 import type { TestNetwork } from '../../testing/network'
 import { tieredNetwork } from '../../testing/midnightVectors'
 import { lowestTicketFirst, SETTLING_BLOCKS, ticketOf } from '../common'
-import { checkConfig, familiesOf } from '../registry'
+import { checkConfig, createFamilyResolver } from '../registry'
 import { drawLeader, leaderDraw } from './lottery'
 import { DAY_MS, defaultParameters, decodeParameters, encodeParameters } from './parameters'
 import { leaderFirst, midnight } from './rules'
@@ -117,7 +117,7 @@ describe('midnight ranking (R1)', () => {
     const network = tieredNetwork(mode)
     let parent = network.tree.final
     for (let height = 1; height <= 5; height++) {
-      const again = familiesOf(network.genesis)
+      const again = createFamilyResolver(network.genesis)
       const copy = height === 1 ? genesisState(network.genesis, new StateIndex()) : WorldState.decode(parent.state!.encode(), new StateIndex())
       expect(hexes(again(copy).ranking(copy))).toEqual(hexes(rankingOn(network, parent)))
       parent = extend(network, parent)
@@ -283,10 +283,10 @@ describe('midnight time grid', () => {
     const hours: number[] = []
     for (let day = 0; day < 3; day++) {
       const turn = { rank: 0, claim: new Uint8Array(0) }
-      const speaks = familyOn(network, parent).proposalTime(parent.state!, turn, keys[0]!, rounds.clockOn(parent))
-      hours.push(new Date(speaks).getUTCHours() + new Date(speaks).getUTCMinutes())
+      const proposesAt = familyOn(network, parent).proposalTime(parent.state!, turn, keys[0]!, rounds.clockOn(parent))
+      hours.push(new Date(proposesAt).getUTCHours() + new Date(proposesAt).getUTCMinutes())
       parent = extend(network, parent)
-      expect(parent.header.timestamp, 'the proposal time and the timestamp are both midnight').toBe(speaks)
+      expect(parent.header.timestamp, 'the proposal time and the timestamp are both midnight').toBe(proposesAt)
     }
     expect(hours).toEqual([0, 0, 0])
     expect(parent.header.timestamp - network.genesis.time).toBeGreaterThanOrEqual(3 * DAY_MS)
@@ -411,12 +411,12 @@ describe('grinding resistance', () => {
   it('shows that under the original lowest-block-hash rule, trying 1,000 variants beats nine others in about 99 of 100 rounds', () => {
     const ROUNDS = 200
     const VARIANTS = 1000
-    const least = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
+    const lowest = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
     let wins = 0
     for (let round = 0; round < ROUNDS; round++) {
       const blockHash = (proposer: number, content: number) => taggedHash('block', u32le(round), u32le(proposer), u32le(content))
-      const ground = least(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
-      const honest = least(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
+      const ground = lowest(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
+      const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
       if (compareBytes(ground, honest) < 0) wins++
     }
     // The expected win rate is k/(k + n − 1) = 1000/1009 = 99.1 %. Four standard deviations over

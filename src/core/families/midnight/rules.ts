@@ -14,14 +14,14 @@
  * the proposer's key and the beacon of two blocks earlier, so there is nothing to grind. The beacon
  * is built from VRF outputs and contains no block content.
  */
-import { decodeChecked, encode } from '../../codec'
+import { decodeTrusted, encode } from '../../codec'
 import { assert } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import { votingPower } from '../../state/stake'
 import type { WorldState } from '../../state/worldState'
-import { allToProposer, checkKnownRank, familyDefaults, lineOn, lowestTicketFirst, NO_CLAIM, perParent, rankIn, settledAgents, slotAfterStart } from '../common'
-import type { Family, FamilyModule, PlacedHeader, RankedProposer } from '../family'
-import { checkGridTimestamp, firstPeriod, gridTimestamp } from '../grid'
+import { allToProposer, checkKnownRank, familyDefaults, createRankLookup, lowestTicketFirst, NO_CLAIM, cachePerParent, rankIn, settledAgents, slotAfterStart } from '../common'
+import type { Family, FamilyModule, PendingHeader, RankedProposer } from '../family'
+import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from '../grid'
 import { drawLeader, leaderDraw, LeaderMemory, NO_LEADER } from './lottery'
 import { checkParameters, decodeParameters, DEFAULT_PERIOD_MS, DEFAULT_SLOT_MS, encodeParameters, MidnightParameters, REWARDS_BY_TIER } from './parameters'
 import { payByTier, rewardList } from './rewards'
@@ -58,7 +58,7 @@ function leaderAmong(seed: Uint8Array, masternodes: readonly AgentRecord[]): Uin
   return drawLeader(seed, candidates) ?? NO_LEADER
 }
 
-const readLeaders = (parent: WorldState): LeaderMemory => decodeChecked(LeaderMemory, parent.memory)
+const readLeaders = (parent: WorldState): LeaderMemory => decodeTrusted(LeaderMemory, parent.memory)
 
 /**
  * Implements the memory of the modes with a leader. It stores leaders drawn from candidates that
@@ -73,7 +73,7 @@ function leaderMemory(masternodes: (parent: WorldState) => readonly AgentRecord[
       const candidates = masternodes(state)
       return encode(LeaderMemory, { next: leaderAmong(previousSeed, candidates), afterNext: leaderAmong(seed, candidates) })
     },
-    advance: (parent: WorldState, header: PlacedHeader) =>
+    advance: (parent: WorldState, header: PendingHeader) =>
       encode(LeaderMemory, { next: readLeaders(parent).afterNext, afterNext: leaderAmong(header.seed, masternodes(parent)) })
   }
 }
@@ -85,16 +85,16 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const parameters = decoded.value
   const { blockIntervalMs } = config
   const origin = parameters.daily === 1 ? 0 : genesis.time
-  const masternodes = perParent(parent => settledAgents(parent, genesis.heartbeatTtl))
+  const masternodes = cachePerParent(parent => settledAgents(parent, genesis.heartbeatTtl))
   const hasLeader = mode === 'vrf' || mode === 'leader'
 
-  const ranking = perParent(parent => {
+  const ranking = cachePerParent(parent => {
     const rankSeed = parent.chain.previousSeed
     const keys = masternodes(parent).map(({ publicKey }) => publicKey)
     return hasLeader ? leaderFirst(rankSeed, readLeaders(parent).next, keys) : lowestTicketFirst(rankSeed, keys)
   })
-  const lineFor = perParent(parent => lineOn(parent, ranking(parent)))
-  const rewards = perParent(parent => rewardList(masternodes(parent)))
+  const rankLookupFor = cachePerParent(parent => createRankLookup(parent, ranking(parent)))
+  const rewards = cachePerParent(parent => rewardList(masternodes(parent)))
 
   return {
     ...familyDefaults(config, genesis),
@@ -104,13 +104,13 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     deadlineMs: parameters.voteLimitMs,
     ranking,
     turnOf(parent, self) {
-      const rank = lineFor(parent)(self)
+      const rank = rankLookupFor(parent)(self)
       return rank === null ? null : { rank, claim: NO_CLAIM }
     },
-    checkTurn: (parent, header) => checkKnownRank(lineFor(parent)(header.proposer), header) ?? checkGridTimestamp(origin, blockIntervalMs, parent, header),
+    checkTurn: (parent, header) => checkKnownRank(rankLookupFor(parent)(header.proposer), header) ?? checkGridTimestamp(origin, blockIntervalMs, parent, header),
     // Last-resort proposers wait for their slot in every mode.
     proposalTime: (parent, turn, self, clock) => slotAfterStart(mode === 'leader' || rankIn(ranking(parent), self) === null ? turn.rank : 0, clock),
-    dueAt: parent => firstPeriod(origin, blockIntervalMs, parent),
+    dueAt: parent => firstGridTimestamp(origin, blockIntervalMs, parent),
     timestamp: (parent, _turn, now) => gridTimestamp(origin, blockIntervalMs, parent, now),
     payouts: (parent, proposer, fees, treasury) =>
       parameters.rewards === REWARDS_BY_TIER

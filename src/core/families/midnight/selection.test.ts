@@ -15,7 +15,7 @@ const seed = taggedHash('seed', u32le(7))
 const proposalOf = (proposer: Uint8Array, weight = 0, content = 0): Proposal => ({ proposer, hash: taggedHash('block', proposer, u32le(content)), weight })
 const order = lowestTicketFirst(seed, keys)
 /** A ranking whose leader does not have the lowest ticket. */
-const led = leaderFirst(seed, order[2]!.publicKey, keys)
+const leaderRanking = leaderFirst(seed, order[2]!.publicKey, keys)
 const all = keys.map(key => proposalOf(key))
 const chosen = (selection: ReturnType<typeof selectCanonical>) => (selection.ok ? toHex(selection.value.proposal.proposer) : selection.code)
 
@@ -41,18 +41,18 @@ describe('selectCanonical', () => {
   it('vrf: selects the leader’s proposal if it is present', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(all, { minLength: 4 }), present => {
-        const selection = selectCanonical(B, present, { ranking: led, total: 4 })
-        expect(selection).toMatchObject({ ok: true, value: { proposal: { proposer: led[0]!.publicKey }, fallback: null } })
+        const selection = selectCanonical(B, present, { ranking: leaderRanking, total: 4 })
+        expect(selection).toMatchObject({ ok: true, value: { proposal: { proposer: leaderRanking[0]!.publicKey }, fallback: null } })
       })
     )
   })
 
   it('reports a missing leader and selects the next rank', () => {
     for (const mode of [B, LEADER]) {
-      const present = all.filter(({ proposer }) => proposer !== led[0]!.publicKey)
-      const selection = selectCanonical(mode, present, { ranking: led, total: 4 })
-      expect(selection).toMatchObject({ ok: true, value: { proposal: { proposer: led[1]!.publicKey }, fallback: { ok: false, code: 'leader-missing' } } })
-      expect(led[1]!.publicKey, 'the next rank has the lowest ticket').toBe(order[0]!.publicKey)
+      const present = all.filter(({ proposer }) => proposer !== leaderRanking[0]!.publicKey)
+      const selection = selectCanonical(mode, present, { ranking: leaderRanking, total: 4 })
+      expect(selection).toMatchObject({ ok: true, value: { proposal: { proposer: leaderRanking[1]!.publicKey }, fallback: { ok: false, code: 'leader-missing' } } })
+      expect(leaderRanking[1]!.publicKey, 'the next rank has the lowest ticket').toBe(order[0]!.publicKey)
     }
   })
 
@@ -69,8 +69,8 @@ describe('selectCanonical', () => {
   })
 
   it('breaks a tie between two blocks from one proposer independently of arrival order', () => {
-    const twins = [proposalOf(order[0]!.publicKey, 0, 1), proposalOf(order[0]!.publicKey, 0, 2)]
-    const [first, second] = [twins, [...twins].reverse()].map(present => selectCanonical(A, present, { ranking: order, total: 4 }))
+    const equivocating = [proposalOf(order[0]!.publicKey, 0, 1), proposalOf(order[0]!.publicKey, 0, 2)]
+    const [first, second] = [equivocating, [...equivocating].reverse()].map(present => selectCanonical(A, present, { ranking: order, total: 4 }))
     expect(first).toEqual(second)
   })
 

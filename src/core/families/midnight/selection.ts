@@ -56,8 +56,8 @@ const leaderFirst: Selector = (proposals, { ranking }) => {
   const proposal = bestRanked(proposals, ranking)
   if (proposal === null) return fail('no-proposal')
   const [leader] = ranking
-  const led = leader !== undefined && equalBytes(leader.publicKey, proposal.proposer)
-  return ok({ proposal, fallback: led ? null : fail('leader-missing', 'the leader sent no proposal, so the next rank was selected') })
+  const isFromLeader = leader !== undefined && equalBytes(leader.publicKey, proposal.proposer)
+  return ok({ proposal, fallback: isFromLeader ? null : fail('leader-missing', 'the leader sent no proposal, so the next rank was selected') })
 }
 
 /**

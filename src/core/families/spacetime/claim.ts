@@ -10,33 +10,33 @@ const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)
 
 /** Merkle depth of the largest plot (2^21 leaves, 64 MiB). Its claim is 720 bytes long. */
-export const MAX_PATH = 21
+export const MAX_PATH_LENGTH = 21
 
 /**
  * A proof of space. `plot` is an index into the state's plot list, `leaf` is an index into that
  * plot, and `window` identifies the challenge. The score could be derived from these, but is
  * included so that two headers can be compared without the parent state.
  */
-export const SpaceClaim = new ContainerType({ plot: U32, leaf: U32, window: U32, score: Bytes32, siblings: new ListCompositeType(Bytes32, MAX_PATH) })
+export const SpaceClaim = new ContainerType({ plot: U32, leaf: U32, window: U32, score: Bytes32, siblings: new ListCompositeType(Bytes32, MAX_PATH_LENGTH) })
 export type SpaceClaim = ValueOf<typeof SpaceClaim>
 
-const decoded = new WeakMap<Uint8Array, { claim: SpaceClaim | null }>()
+const claimCache = new WeakMap<Uint8Array, { claim: SpaceClaim | null }>()
 
 /**
  * Decodes a claim. Results are cached by array identity, because voting decodes the same claim
  * repeatedly.
  * @returns null if the bytes are not a canonically encoded claim
  */
-export function claimIn(bytes: Uint8Array): SpaceClaim | null {
-  let known = decoded.get(bytes)
-  if (known === undefined) {
+export function decodeSpaceClaim(bytes: Uint8Array): SpaceClaim | null {
+  let cached = claimCache.get(bytes)
+  if (cached === undefined) {
     const result = decode(SpaceClaim, bytes, MAX_CLAIM_BYTES)
-    decoded.set(bytes, (known = { claim: result.ok ? result.value : null }))
+    claimCache.set(bytes, (cached = { claim: result.ok ? result.value : null }))
   }
-  return known.claim
+  return cached.claim
 }
 
 /** Returns the score that a header claims, or null if the header has no proof. */
-export function shownScore(header: Pick<Header, 'claim'>): Uint8Array | null {
-  return claimIn(header.claim)?.score ?? null
+export function claimedScore(header: Pick<Header, 'claim'>): Uint8Array | null {
+  return decodeSpaceClaim(header.claim)?.score ?? null
 }

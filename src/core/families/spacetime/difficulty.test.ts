@@ -7,10 +7,10 @@ import {
   EASE_AFTER_WINDOWS,
   effectiveDifficulty,
   expectedLeaves,
-  expectedPlace,
+  scorePositionPermille,
   expectedPeriod,
   initialDifficulty,
-  MILLI,
+  PERMILLE,
   PROOFS_PER_WINDOW,
   RETARGET_BLOCKS,
   retarget,
@@ -82,23 +82,23 @@ describe('scorePositionPermille', () => {
     for (const leaves of [16, 100, 1000]) {
       let below = 0
       const windows = 20_000 / leaves
-      for (let i = 0; i < windows * leaves; i++) if (expectedPlace(scoreAt(i), BigInt(leaves), 0) < MILLI) below++
+      for (let i = 0; i < windows * leaves; i++) if (scorePositionPermille(scoreAt(i), BigInt(leaves), 0) < PERMILLE) below++
       expect(Math.abs(below / windows - 3), `${leaves} leaves`).toBeLessThan(4 * Math.sqrt(3 / windows))
     }
   })
 
   it('is exact beyond double precision, up to the largest network', () => {
-    expect(expectedPlace(0n, 1n << 37n, 0)).toBe(0)
-    expect(expectedPlace(MAX, 1n << 37n, 0)).toBe(Math.floor((1000 * 2 ** 37 - 1) / 3))
-    expect(expectedPlace(1n << 255n, 6n, 0)).toBe(1000)
-    expect(expectedPlace((1n << 255n) - 1n, 6n, 0)).toBe(999)
+    expect(scorePositionPermille(0n, 1n << 37n, 0)).toBe(0)
+    expect(scorePositionPermille(MAX, 1n << 37n, 0)).toBe(Math.floor((1000 * 2 ** 37 - 1) / 3))
+    expect(scorePositionPermille(1n << 255n, 6n, 0)).toBe(1000)
+    expect(scorePositionPermille((1n << 255n) - 1n, 6n, 0)).toBe(999)
   })
 
   it('preserves the order of scores', () => {
     fc.assert(
       fc.property(score256, score256, fc.bigInt({ min: 1n, max: 1n << 37n }), fc.nat(5000), (a, b, leaves, window) => {
         const [low, high] = a < b ? [a, b] : [b, a]
-        expect(expectedPlace(low, leaves, window)).toBeLessThanOrEqual(expectedPlace(high, leaves, window))
+        expect(scorePositionPermille(low, leaves, window)).toBeLessThanOrEqual(scorePositionPermille(high, leaves, window))
       })
     )
   })
@@ -109,18 +109,18 @@ describe('easing after empty windows', () => {
     expect(targetOf(64n, EASE_AFTER_WINDOWS - 1)).toBe(MAX / 64n)
     expect(targetOf(64n, EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 2n)
     expect(targetOf(64n, 5 * EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 32n)
-    expect(expectedPlace(1n << 255n, 64n, EASE_AFTER_WINDOWS)).toBe(5333)
-    expect(expectedPlace(1n << 255n, 64n, 6 * EASE_AFTER_WINDOWS)).toBe(166)
-    expect(expectedPlace(1n << 255n, 64n, 0xffff_ffff)).toBe(166)
+    expect(scorePositionPermille(1n << 255n, 64n, EASE_AFTER_WINDOWS)).toBe(5333)
+    expect(scorePositionPermille(1n << 255n, 64n, 6 * EASE_AFTER_WINDOWS)).toBe(166)
+    expect(scorePositionPermille(1n << 255n, 64n, 0xffff_ffff)).toBe(166)
   })
 
   it('accepts any score in the first slot at most 38 · 20 windows after the parent', () => {
     fc.assert(
-      fc.property(score256, u64, fc.bigInt({ min: 1n, max: 1n << 37n }), (score, remembered, leaves) => {
+      fc.property(score256, u64, fc.bigInt({ min: 1n, max: 1n << 37n }), (score, stored, leaves) => {
         const window = EASE_AFTER_WINDOWS * leaves.toString(2).length
         expect(window).toBeLessThanOrEqual(38 * EASE_AFTER_WINDOWS)
-        expect(score < targetOf(effectiveDifficulty(remembered, leaves), window)).toBe(true)
-        expect(expectedPlace(score, leaves, window)).toBeLessThan(MILLI)
+        expect(score < targetOf(effectiveDifficulty(stored, leaves), window)).toBe(true)
+        expect(scorePositionPermille(score, leaves, window)).toBeLessThan(PERMILLE)
       })
     )
   })
@@ -166,12 +166,12 @@ describe('retarget', () => {
   })
 
   it('lowers the difficulty when most of the space is offline, until only the slot wait delays blocks', () => {
-    const [interval, slot, slots, leaves, awake] = [10_000, 1200, 9, 3000n, 600]
+    const [interval, slot, slots, leaves, onlineLeaves] = [10_000, 1200, 9, 3000n, 600]
     // Samples the lowest of n uniform scores from a hash.
     let draws = 0
     const lowest = () => {
       const u = Number(scoreAt(draws++) >> 204n) / 2 ** 52
-      return (BigInt(Math.floor((-Math.log(1 - u) / awake) * 2 ** 52)) << 204n) + 1n
+      return (BigInt(Math.floor((-Math.log(1 - u) / onlineLeaves) * 2 ** 52)) << 204n) + 1n
     }
     let difficulty = initialDifficulty(leaves)
     const paces: number[] = []
@@ -180,9 +180,9 @@ describe('retarget', () => {
       for (let block = 0; block < RETARGET_BLOCKS; block++) {
         for (let window = 0; ; window++) {
           const score = lowest()
-          const place = Math.floor(expectedPlace(score, leaves, window) / MILLI)
-          if (place >= slots || score >= targetOf(effectiveDifficulty(difficulty, leaves), window)) continue
-          elapsed += interval + (window * slots + place) * slot
+          const slotIndex = Math.floor(scorePositionPermille(score, leaves, window) / PERMILLE)
+          if (slotIndex >= slots || score >= targetOf(effectiveDifficulty(difficulty, leaves), window)) continue
+          elapsed += interval + (window * slots + slotIndex) * slot
           break
         }
       }

@@ -29,7 +29,7 @@ export const PROOFS_PER_WINDOW = 9n
  * The difficulty is capped so that a window expects at least this many proofs. At the cap, one
  * window in e⁶ ≈ 400 is empty.
  */
-const LEAST_PROOFS_PER_WINDOW = 6n
+const MIN_PROOFS_PER_WINDOW = 6n
 /**
  * The largest owner's leaves count up to this multiple of all other owners' leaves combined,
  * because that owner may be offline or may not really store them.
@@ -49,7 +49,7 @@ const MAX_SCORE = (1n << SCORE_BITS) - 1n
  * Score positions are measured in thousandths of a slot, so that the better of two proofs for one
  * slot can be proposed earlier.
  */
-export const MILLI = 1000
+export const PERMILLE = 1000
 
 /**
  * The state that spacetime carries from block to block. A difficulty of 0 means that no plot has
@@ -63,7 +63,7 @@ export const SpaceMemory = new ContainerType({
 })
 export type SpaceMemory = ValueOf<typeof SpaceMemory>
 
-function atLeastOne(value: bigint): bigint {
+function clampToMinOne(value: bigint): bigint {
   return value < 1n ? 1n : value
 }
 
@@ -101,10 +101,10 @@ export function initialDifficulty(leaves: bigint): bigint {
  * expects at least six proofs from the current leaves. Otherwise a network that lost most of its
  * space would stay slow for hundreds of blocks.
  */
-export function effectiveDifficulty(remembered: bigint, leaves: bigint): bigint {
-  const difficulty = remembered === 0n ? initialDifficulty(leaves) : remembered
-  const most = difficultyFor(leaves, LEAST_PROOFS_PER_WINDOW)
-  return atLeastOne(difficulty < most ? difficulty : most)
+export function effectiveDifficulty(stored: bigint, leaves: bigint): bigint {
+  const difficulty = stored === 0n ? initialDifficulty(leaves) : stored
+  const maxDifficulty = difficultyFor(leaves, MIN_PROOFS_PER_WINDOW)
+  return clampToMinOne(difficulty < maxDifficulty ? difficulty : maxDifficulty)
 }
 
 /**
@@ -114,10 +114,10 @@ export function effectiveDifficulty(remembered: bigint, leaves: bigint): bigint 
  * @param actualMs the actual duration of the period
  */
 export function retarget(difficulty: bigint, expectedMs: bigint, actualMs: bigint): bigint {
-  const actual = atLeastOne(actualMs)
+  const actual = clampToMinOne(actualMs)
   const divisor = DAMPING * actual
   const next = (difficulty * ((DAMPING - 1n) * actual + expectedMs) + divisor / 2n) / divisor
-  return next > MAX_DIFFICULTY ? MAX_DIFFICULTY : atLeastOne(next)
+  return next > MAX_DIFFICULTY ? MAX_DIFFICULTY : clampToMinOne(next)
 }
 
 /**
@@ -135,13 +135,13 @@ export function expectedPeriod(blockIntervalMs: number, slotMs: number): bigint 
  * bit length of a score, at which point every score passes.
  * @param window the number of empty windows since the parent
  */
-function easing(window: number): bigint {
+function halvingsAt(window: number): bigint {
   return BigInt(Math.min(Number(SCORE_BITS), Math.floor(window / EASE_AFTER_WINDOWS)))
 }
 
 /** Returns the value that a score must be below to count in this window. */
 export function targetOf(difficulty: bigint, window: number): bigint {
-  return (MAX_SCORE / difficulty) << easing(window)
+  return (MAX_SCORE / difficulty) << halvingsAt(window)
 }
 
 /**
@@ -149,8 +149,8 @@ export function targetOf(difficulty: bigint, window: number): bigint {
  * the target. Otherwise, if most of the space were offline, the few remaining proofs would fall
  * past the end of every window.
  */
-export function expectedPlace(score: bigint, leaves: bigint, window: number): number {
-  return Number((score * atLeastOne(leaves >> easing(window)) * BigInt(MILLI)) / (PROOFS_PER_SLOT << SCORE_BITS))
+export function scorePositionPermille(score: bigint, leaves: bigint, window: number): number {
+  return Number((score * clampToMinOne(leaves >> halvingsAt(window)) * BigInt(PERMILLE)) / (PROOFS_PER_SLOT << SCORE_BITS))
 }
 
 /** Reads a score as a big-endian integer for comparison. */

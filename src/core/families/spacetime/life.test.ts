@@ -9,13 +9,13 @@ import { signTransaction } from '../../signing'
 import { TX_PLOT } from '../../state/transactions'
 import { addBlock, clockOn, compose, makeBlock, signerAt, TEST_TIME } from '../../testing/network'
 import type { TestNetwork } from '../../testing/network'
-import { claimIn } from './claim'
+import { decodeSpaceClaim } from './claim'
 import { createSpaceNetwork, grow, plotOf } from './testing/spaceNetwork'
 
 const newcomer = signerAt(40)
 const LEAVES = 256
 
-function plotting(network: TestNetwork, nonce: number): Transaction {
+function plotTransaction(network: TestNetwork, nonce: number): Transaction {
   const { seed, leaves, leafFunction, root } = plotOf(newcomer.publicKey, 40, LEAVES)
   const payload = encode(PlotPayload, { seed, leaves, leafFunction, root })
   return signTransaction(network.networkId, { kind: TX_PLOT, sender: newcomer.publicKey, nonce, fee: 0n, payload }, newcomer)
@@ -35,7 +35,7 @@ describe('plot lifecycle from registration to block', () => {
     let parent = network.tree.final
     const made: number[] = []
     for (let height = 1; height <= 48; height++) {
-      parent = next(network, parent, height === 2 ? [compose.register(network.networkId, newcomer, 'Nina')] : height === 3 ? [plotting(network, 1)] : [])
+      parent = next(network, parent, height === 2 ? [compose.register(network.networkId, newcomer, 'Nina')] : height === 3 ? [plotTransaction(network, 1)] : [])
       if (toHex(parent.header.proposer) === toHex(newcomer.publicKey)) made.push(height)
       if (height === 3) expect(parent.state!.plots().at(-1)).toEqual(plotOf(newcomer.publicKey, 40, LEAVES, 3))
       if (height === 34)
@@ -44,7 +44,7 @@ describe('plot lifecycle from registration to block', () => {
     // From height 35 the newcomer owns two thirds of the leaves.
     expect(made[0]).toBeGreaterThanOrEqual(35)
     expect(made.length).toBeGreaterThan(4)
-    expect(claimIn(parent.header.claim)!.plot).toBeLessThan(3)
+    expect(decodeSpaceClaim(parent.header.claim)!.plot).toBeLessThan(3)
     // Weight is one per 64 leaves, capped at twice the median, which gives 2 of 4. The plot is old
     // enough at height 19, so the set is decided at 20 and takes effect three epochs later.
     expect(parent.state!.currentSet.weights.get(toHex(newcomer.publicKey))).toBe(2)
@@ -54,8 +54,8 @@ describe('plot lifecycle from registration to block', () => {
   it('rejects a second registration of the same plot', () => {
     const network = createSpaceNetwork([64])
     network.signers.push(newcomer)
-    const first = next(network, network.tree.final, [compose.register(network.networkId, newcomer, 'Nina'), plotting(network, 1)])
-    const second = next(network, first, [plotting(network, 2)])
+    const first = next(network, network.tree.final, [compose.register(network.networkId, newcomer, 'Nina'), plotTransaction(network, 1)])
+    const second = next(network, first, [plotTransaction(network, 2)])
     expect(first.state!.plots()).toHaveLength(2)
     expect(second.transactions).toHaveLength(0)
     expect(second.state!.plots()).toHaveLength(2)

@@ -6,9 +6,9 @@ import { taggedHash } from '../../crypto/hash'
 import { rootFromPath } from '../../merkle'
 import { plotLeaf } from '../../pages/leaves'
 import { bestProof, bestScore, createPlot, plotRoot } from './plot'
-import { runsOf } from './reading'
-import type { Reading } from './reading'
-import { readingOf } from './sampling'
+import { contiguousRuns } from './reading'
+import type { LeafRange } from './reading'
+import { selectLeafRange } from './sampling'
 import type { Sampling } from './sampling'
 import { scoreOf } from '../../pages/question'
 
@@ -78,8 +78,8 @@ describe('plot proofs', () => {
 
 describe('sampling strategies', () => {
   const root = plotRoot(owner, seed, 64)
-  const leavesIn = (reading: Reading, leaves: number) => runsOf(reading, leaves).flatMap(({ start, count }) => every(count).map(i => start + i))
-  const read = (sampling: Sampling, number: number, leaves = 64) => leavesIn(readingOf(sampling, root, leaves, challengeAt(number)), leaves)
+  const leavesIn = (range: LeafRange, leaves: number) => contiguousRuns(range, leaves).flatMap(({ start, count }) => every(count).map(i => start + i))
+  const read = (sampling: Sampling, number: number, leaves = 64) => leavesIn(selectLeafRange(sampling, root, leaves, challengeAt(number)), leaves)
   const distinct = (numbers: readonly number[]) => new Set(numbers).size === numbers.length
   const STRATEGIES: Sampling[] = [
     { kind: 'full' },
@@ -137,15 +137,15 @@ describe('sampling strategies', () => {
   )
 
   it('reads different ranges of two plots with the same owner', () => {
-    const again = readingOf({ kind: 'sample', leaves: 10 }, plotRoot(owner, other, 64), 64, challengeAt(0))
-    expect(again).not.toEqual(readingOf({ kind: 'sample', leaves: 10 }, root, 64, challengeAt(0)))
+    const again = selectLeafRange({ kind: 'sample', leaves: 10 }, plotRoot(owner, other, 64), 64, challengeAt(0))
+    expect(again).not.toEqual(selectLeafRange({ kind: 'sample', leaves: 10 }, root, 64, challengeAt(0)))
   })
 
   it('finds the best score within the sampled range', () => {
     const plot = createPlot(owner, seed, 64)
-    const reading = readingOf({ kind: 'sample', leaves: 8 }, plot.root, 64, challengeAt(9))
-    const found = bestScore(plot, challengeAt(9), reading)!
-    expect(leavesIn(reading, 64)).toContain(found.leaf)
-    for (const leaf of leavesIn(reading, 64)) expect(compareBytes(found.score, scoreOf(challengeAt(9), plotLeaf(owner, seed, leaf)))).toBeLessThanOrEqual(0)
+    const range = selectLeafRange({ kind: 'sample', leaves: 8 }, plot.root, 64, challengeAt(9))
+    const found = bestScore(plot, challengeAt(9), range)!
+    expect(leavesIn(range, 64)).toContain(found.leaf)
+    for (const leaf of leavesIn(range, 64)) expect(compareBytes(found.score, scoreOf(challengeAt(9), plotLeaf(owner, seed, leaf)))).toBeLessThanOrEqual(0)
   })
 })

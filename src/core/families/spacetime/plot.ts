@@ -7,12 +7,12 @@ import { HASH_BYTES } from '../../crypto/hash'
 import { merklePath, merkleRoot, merkleTree, rootOf } from '../../merkle'
 import type { MerkleTree } from '../../merkle'
 import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
-import { leafReader, leavesFrom } from '../../pages/leaves'
-import { wholePlot } from '../../pages/pages'
+import { leafReader, leafRange } from '../../pages/leaves'
+import { allPlotPages } from '../../pages/pages'
 import { columnOf, leafOf, leavesPerValue } from '../../pages/question'
-import { lookThrough } from '../../pages/scan'
-import { runsOf } from './reading'
-import type { Reading } from './reading'
+import { scanLeaves } from '../../pages/scan'
+import { contiguousRuns } from './reading'
+import type { LeafRange } from './reading'
 
 /**
  * A plot in memory, with its leaves for scanning and its Merkle tree for proofs. It takes at most
@@ -37,7 +37,7 @@ export function plotRoot(owner: Uint8Array, seed: Uint8Array, leaves: number, le
 
 /** @param leaves must be a power of two, and at least one page with PAGE_FUNCTION */
 export function createPlot(owner: Uint8Array, seed: Uint8Array, leaves: number, leafFunction = LEAF_FUNCTION): PlotTree {
-  const values = leafFunction === PAGE_FUNCTION ? wholePlot(owner, seed, leaves / PAGE_LEAVES) : leavesFrom(owner, seed, 0, leaves)
+  const values = leafFunction === PAGE_FUNCTION ? allPlotPages(owner, seed, leaves / PAGE_LEAVES) : leafRange(owner, seed, 0, leaves)
   const perValue = leavesPerValue(leafFunction)
   const bytes = perValue * HASH_BYTES
   const tree = merkleTree(leaves / perValue, index => values.subarray(index * bytes, (index + 1) * bytes))
@@ -54,7 +54,7 @@ export interface LeafScore {
  * Returns the leaves that a challenge covers, concatenated as they would be on disk. These are all
  * leaves if `column` is null, and otherwise one leaf per page.
  */
-function askedOf({ values, leaves }: PlotTree, column: number | null): Uint8Array {
+function challengedLeaves({ values, leaves }: PlotTree, column: number | null): Uint8Array {
   if (column === null) return values
   const run = new Uint8Array((leaves / PAGE_LEAVES) * HASH_BYTES)
   for (let page = 0; page < leaves / PAGE_LEAVES; page++) run.set(leafOf(values, page * PAGE_LEAVES + column), page * HASH_BYTES)
@@ -68,13 +68,13 @@ function askedOf({ values, leaves }: PlotTree, column: number | null): Uint8Arra
  *   With a column, `range` indexes only the covered leaves.
  * @returns null if the range is empty
  */
-export function bestScore(plot: PlotTree, challenge: Uint8Array, reading?: Reading, column: number | null = null): LeafScore | null {
-  const asked = askedOf(plot, column)
-  const count = asked.length / HASH_BYTES
+export function bestScore(plot: PlotTree, challenge: Uint8Array, range?: LeafRange, column: number | null = null): LeafScore | null {
+  const challenged = challengedLeaves(plot, column)
+  const count = challenged.length / HASH_BYTES
   let best: LeafScore | null = null
-  for (const run of runsOf(reading ?? { start: 0, count }, count)) {
-    const leaves = asked.subarray(run.start * HASH_BYTES, (run.start + run.count) * HASH_BYTES)
-    const { best: found } = lookThrough(challenge, leaves, best?.score ?? null)
+  for (const run of contiguousRuns(range ?? { start: 0, count }, count)) {
+    const leaves = challenged.subarray(run.start * HASH_BYTES, (run.start + run.count) * HASH_BYTES)
+    const { best: found } = scanLeaves(challenge, leaves, best?.score ?? null)
     if (found !== null) best = { leaf: column === null ? run.start + found.index : (run.start + found.index) * PAGE_LEAVES + column, score: found.score }
   }
   return best
@@ -84,17 +84,17 @@ export function bestScore(plot: PlotTree, challenge: Uint8Array, reading?: Readi
  * Returns the indices of the pages whose challenged leaf qualifies as a share. Shares prove how
  * much space a plot holds.
  */
-export function sharesIn(plot: PlotTree, challenge: Uint8Array, difficulty: number): number[] {
-  return lookThrough(challenge, askedOf(plot, columnOf(challenge, plot.root)), null, difficulty).shares
+export function findShares(plot: PlotTree, challenge: Uint8Array, difficulty: number): number[] {
+  return scanLeaves(challenge, challengedLeaves(plot, columnOf(challenge, plot.root)), null, difficulty).shares
 }
 
 /** Returns the best leaf together with its Merkle path. */
 export function bestProof(
   plot: PlotTree,
   challenge: Uint8Array,
-  reading?: Reading,
+  range?: LeafRange,
   column: number | null = null
 ): (LeafScore & { siblings: Uint8Array[] }) | null {
-  const best = bestScore(plot, challenge, reading, column)
+  const best = bestScore(plot, challenge, range, column)
   return best === null ? null : { ...best, siblings: merklePath(plot.tree, Math.floor(best.leaf / plot.leavesPerValue)) }
 }

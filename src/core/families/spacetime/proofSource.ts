@@ -6,7 +6,7 @@ import { compareBytes, equalBytes, toHex } from '../../bytes'
 import type { Plot } from '../../schema'
 import { bestProof, createPlot } from './plot'
 import type { PlotTree } from './plot'
-import { sampleOf } from './reading'
+import { sampleLeafRange } from './reading'
 import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
 import { columnOf } from '../../pages/question'
 
@@ -19,12 +19,12 @@ export const MAX_SCANNED_LEAVES = 1 << 16
  * Maximum leaves of page-based plots that the node computes on its own thread on first use, which
  * takes about 50 ms.
  */
-const MAX_STIRRED_LEAVES = 1 << 12
+const MAX_COMPUTED_PAGE_LEAVES = 1 << 12
 /**
  * Maximum leaves cached in memory across all plots, at 96 bytes each. This fits four owners at the
  * scan limit.
  */
-const MAX_KEPT_LEAVES = 4 * MAX_SCANNED_LEAVES
+const MAX_CACHED_LEAVES = 4 * MAX_SCANNED_LEAVES
 
 /** A registered plot and its index in the state's plot list. */
 export interface NumberedPlot {
@@ -70,19 +70,19 @@ export interface ProofSource {
  * Returns a function that builds plot trees and caches them by owner and seed, evicting the oldest
  * first.
  */
-export function plotMemory(): (plot: Plot) => PlotTree {
+export function createPlotCache(): (plot: Plot) => PlotTree {
   const trees = new Map<string, PlotTree>()
-  let kept = 0
+  let cachedLeaves = 0
   return ({ owner, seed, leaves, leafFunction }) => {
     const key = `${toHex(owner)}/${toHex(seed)}/${leaves}/${leafFunction}`
     let tree = trees.get(key)
     if (tree !== undefined) return tree
     trees.set(key, (tree = createPlot(owner, seed, leaves, leafFunction)))
-    kept += leaves
+    cachedLeaves += leaves
     for (const [oldest, { leaves: freed }] of trees) {
-      if (kept <= MAX_KEPT_LEAVES) break
+      if (cachedLeaves <= MAX_CACHED_LEAVES) break
       trees.delete(oldest)
-      kept -= freed
+      cachedLeaves -= freed
     }
     return tree
   }
@@ -91,14 +91,14 @@ export function plotMemory(): (plot: Plot) => PlotTree {
 /**
  * Returns the plots that together fit within the in-memory limits, taking them in the given order.
  */
-export function scannable(plots: readonly NumberedPlot[]): NumberedPlot[] {
-  const room = new Map([
+export function scannablePlots(plots: readonly NumberedPlot[]): NumberedPlot[] {
+  const budget = new Map([
     [LEAF_FUNCTION, MAX_SCANNED_LEAVES],
-    [PAGE_FUNCTION, MAX_STIRRED_LEAVES]
+    [PAGE_FUNCTION, MAX_COMPUTED_PAGE_LEAVES]
   ])
   return plots.filter(({ plot: { leafFunction, leaves } }) => {
-    const left = (room.get(leafFunction) ?? 0) - leaves
-    if (left >= 0) room.set(leafFunction, left)
+    const left = (budget.get(leafFunction) ?? 0) - leaves
+    if (left >= 0) budget.set(leafFunction, left)
     return left >= 0
   })
 }
@@ -107,19 +107,19 @@ export function scannable(plots: readonly NumberedPlot[]): NumberedPlot[] {
  * Returns a proof source that scans an owner's small plots. It samples them if they exceed the
  * caller's read limit.
  */
-export function memoryProofs(treeOf = plotMemory()): ProofSource {
+export function createInMemoryProofSource(treeOf = createPlotCache()): ProofSource {
   const source = (...[plots, { bytes: challenge, columns }, leaves]: Parameters<ProofSource>): FoundProof | null => {
-    const own = scannable(plots)
-    const asked = ({ leaves: all }: Plot): number => (columns ? all / PAGE_LEAVES : all)
-    const total = own.reduce((sum, { plot }) => sum + asked(plot), 0)
+    const own = scannablePlots(plots)
+    const challengedCount = ({ leaves: all }: Plot): number => (columns ? all / PAGE_LEAVES : all)
+    const total = own.reduce((sum, { plot }) => sum + challengedCount(plot), 0)
     let best: FoundProof | null = null
     for (const { number, plot } of own) {
       const tree = treeOf(plot)
       // The registered root does not match the plot's leaves, so no proof from it can verify.
       if (!equalBytes(tree.root, plot.root)) continue
-      const share = Math.max(1, Math.floor((asked(plot) * leaves) / total))
-      const reading = leaves >= total ? undefined : sampleOf(challenge, plot.root, asked(plot), share)
-      const proof = bestProof(tree, challenge, reading, columns ? columnOf(challenge, plot.root) : null)
+      const sampleSize = Math.max(1, Math.floor((challengedCount(plot) * leaves) / total))
+      const range = leaves >= total ? undefined : sampleLeafRange(challenge, plot.root, challengedCount(plot), sampleSize)
+      const proof = bestProof(tree, challenge, range, columns ? columnOf(challenge, plot.root) : null)
       if (proof === null || (best !== null && compareBytes(proof.score, best.score) >= 0)) continue
       best = { ...proof, plot: number }
     }

@@ -16,8 +16,8 @@ import { StateIndex } from '../../state/worldState'
 import type { StateEdit, WorldState } from '../../state/worldState'
 import { addBlock, clockOn, compose, createNetwork, makeBlock, signerAt } from '../../testing/network'
 import type { TestNetwork } from '../../testing/network'
-import { checkConfig, familiesOf } from '../registry'
-import { claimIn, MAX_PATH, SpaceClaim } from './claim'
+import { checkConfig, createFamilyResolver } from '../registry'
+import { decodeSpaceClaim, MAX_PATH_LENGTH, SpaceClaim } from './claim'
 import { EASE_AFTER_WINDOWS, RETARGET_BLOCKS, SpaceMemory } from './difficulty'
 import { plotLeaf } from '../../pages/leaves'
 import { bestProof, createPlot } from './plot'
@@ -31,19 +31,19 @@ const INTERVAL_MS = 10_000
 const SLOT_MS = 1200
 
 const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.familyOf(parent.state!)
-const proofOf = (header: Pick<Header, 'claim'>) => claimIn(header.claim)!
+const proofOf = (header: Pick<Header, 'claim'>) => decodeSpaceClaim(header.claim)!
 const numberOf = (score: Uint8Array) => BigInt(`0x${toHex(score)}`)
 const memoryOf = (state: WorldState) => SpaceMemory.deserialize(state.memory)
 
 /** Returns the parent with an edited state, to stand in for a different history. */
-function changed(parent: BlockEntry, change: (edit: StateEdit) => void): BlockEntry {
+function withEditedState(parent: BlockEntry, change: (edit: StateEdit) => void): BlockEntry {
   const edit = parent.state!.edit()
   change(edit)
   return { ...parent, state: edit.finish() }
 }
 
 function withDifficulty(parent: BlockEntry, difficulty: bigint): BlockEntry {
-  return changed(parent, edit => {
+  return withEditedState(parent, edit => {
     edit.memory = encode(SpaceMemory, { difficulty, periodStart: BigInt(parent.state!.timestamp), periodStartHeight: parent.height })
   })
 }
@@ -84,7 +84,7 @@ describe('spacetime configuration', () => {
   })
 
   it('fits the Merkle path of the largest plot into a claim, and rejects a longer path', () => {
-    expect(2 ** MAX_PATH).toBe(MAX_PLOT_LEAVES)
+    expect(2 ** MAX_PATH_LENGTH).toBe(MAX_PLOT_LEAVES)
     const claim = (siblings: number) => ({
       plot: 0,
       leaf: 0,
@@ -92,10 +92,10 @@ describe('spacetime configuration', () => {
       score: new Uint8Array(32),
       siblings: Array.from({ length: siblings }, () => new Uint8Array(32))
     })
-    expect(encode(SpaceClaim, claim(MAX_PATH))).toHaveLength(720)
-    expect(claimIn(encode(SpaceClaim, claim(MAX_PATH)))).not.toBeNull()
-    const tooLong = new Uint8Array([...encode(SpaceClaim, claim(MAX_PATH)), ...new Uint8Array(32)])
-    expect(claimIn(tooLong)).toBeNull()
+    expect(encode(SpaceClaim, claim(MAX_PATH_LENGTH))).toHaveLength(720)
+    expect(decodeSpaceClaim(encode(SpaceClaim, claim(MAX_PATH_LENGTH)))).not.toBeNull()
+    const tooLong = new Uint8Array([...encode(SpaceClaim, claim(MAX_PATH_LENGTH)), ...new Uint8Array(32)])
+    expect(decodeSpaceClaim(tooLong)).toBeNull()
   })
 })
 
@@ -157,7 +157,7 @@ describe('proposer selection', () => {
   it('returns the same turn on repeated calls and from a new family instance', () => {
     const network = createSpaceNetwork([16, 16, 16])
     const parent = grow(network, 3)
-    const again = familiesOf(network.genesis)(parent.state!)
+    const again = createFamilyResolver(network.genesis)(parent.state!)
     const clock = clockOn(parent)
     for (const { publicKey } of network.signers) {
       const turn = familyOn(network, parent).turnOf(parent.state!, publicKey, clock)
@@ -265,21 +265,21 @@ describe('plots that count', () => {
   it('accepts proofs from a plot only once it is mature', () => {
     const parent = grow(network, 6)
     const plot = plotOf(newcomer!.publicKey, 7, 64, 3)
-    const grown = changed(parent, edit => addPlot(edit, plot))
-    const at = (height: number) => changed(grown, edit => (edit.chain.height = height))
+    const grown = withEditedState(parent, edit => addPlot(edit, plot))
+    const at = (height: number) => withEditedState(grown, edit => (edit.chain.height = height))
     const turn = (on: BlockEntry) => familyOn(network, on).turnOf(on.state!, newcomer!.publicKey, clockOn(on))!
     // The plot was registered at height 3, so it can first answer for block 35.
     expect(turn(at(33)).claim).toHaveLength(0)
-    const ripe = at(34)
-    const found = turn(ripe)
+    const mature = at(34)
+    const found = turn(mature)
     const header = {
-      ...makeBlock(network, ripe).header,
+      ...makeBlock(network, mature).header,
       proposer: newcomer!.publicKey,
       ...found,
       timestamp: parent.state!.timestamp + INTERVAL_MS + found.rank * SLOT_MS
     }
     expect(proofOf(header).plot).toBe(1)
-    expect(familyOn(network, ripe).checkTurn(ripe.state!, header)).toBeNull()
+    expect(familyOn(network, mature).checkTurn(mature.state!, header)).toBeNull()
     expect(familyOn(network, at(33)).checkTurn(at(33).state!, header)).toMatchObject({ code: 'immature-plot' })
   })
 
@@ -291,7 +291,7 @@ describe('plots that count', () => {
     let lucky = taggedHash('test-forgery', u32le(0))
     for (let i = 1; numberOf(scoreOf(challenge, lucky)) >> 246n > 0n; i++) lucky = taggedHash('test-forgery', u32le(i))
     const tree = merkleTree(2, () => lucky)
-    const on = changed(parent, edit => addPlot(edit, { ...plotOf(mallory, 1, 2), root: rootOf(tree) }))
+    const on = withEditedState(parent, edit => addPlot(edit, { ...plotOf(mallory, 1, 2), root: rootOf(tree) }))
     expect(rootFromPath(lucky, 0, merklePath(tree, 0)), 'the Merkle path alone is valid').toEqual(rootOf(tree))
     const { header } = makeBlock(network, parent)
     const forged = {
@@ -314,18 +314,18 @@ describe('plots that count', () => {
       header = makeBlock(trio, parent).header
     }
     const code = (change: Parameters<StateEdit['update']>[1]) => {
-      const on = changed(parent, edit => edit.update(header.proposer, change))
+      const on = withEditedState(parent, edit => edit.update(header.proposer, change))
       return familyOn(trio, on).checkTurn(on.state!, header)?.code
     }
     expect(code({ status: AGENT_PENALISED })).toBe('owner-gone')
     expect(code({ status: AGENT_LEFT })).toBe('owner-gone')
-    const late = changed(parent, edit => {
+    const late = withEditedState(parent, edit => {
       edit.chain.height = 17
       for (const { publicKey } of trio.signers) if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
     })
     expect(familyOn(trio, late).checkTurn(late.state!, { ...header, height: 18 })).toMatchObject({ code: 'owner-gone' })
     // With two of the three owners gone, the remaining owner's rank falls to a third.
-    const alone = changed(parent, edit => {
+    const alone = withEditedState(parent, edit => {
       for (const { publicKey } of trio.signers) if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { status: AGENT_LEFT })
     })
     const lonely = familyOn(trio, alone).turnOf(alone.state!, header.proposer, clockOn(alone))!
@@ -336,7 +336,7 @@ describe('plots that count', () => {
 
   it('counts the plots of all unpenalised owners when no agent is alive, so that the chain can resume', () => {
     const trio = createSpaceNetwork([64, 64, 0])
-    const dead = changed(trio.tree.final, edit => (edit.chain.height = 1000))
+    const dead = withEditedState(trio.tree.final, edit => (edit.chain.height = 1000))
     const claims = trio.signers.map(({ publicKey }) => familyOn(trio, dead).turnOf(dead.state!, publicKey, clockOn(dead))!.claim.length > 0)
     expect(claims).toEqual([true, true, false])
   })
@@ -371,11 +371,11 @@ describe('proof reuse', () => {
     network.tree.stateOf(next)
     expect(codeOn(next, { ...header, height: header.height + 1, timestamp: next.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS })).toBe('wrong-score')
     for (const window of [1, 2, 50]) expect(codeOn(parent, altered(header, { window }, header.rank + window * SLOTS))).toBe('wrong-score')
-    const elsewhere = changed(parent, edit => (edit.chain.previousSeed = taggedHash('seed', new Uint8Array(32))))
+    const elsewhere = withEditedState(parent, edit => (edit.chain.previousSeed = taggedHash('seed', new Uint8Array(32))))
     expect(codeOn(elsewhere, header)).toBe('wrong-score')
     expect(
       codeOn(
-        changed(parent, edit => (edit.chain.height = 40)),
+        withEditedState(parent, edit => (edit.chain.height = 40)),
         { ...header, height: 41 }
       )
     ).toBe('wrong-score')
@@ -435,14 +435,14 @@ describe('challenge windows', () => {
     const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
     // Add half a million offline leaves next to the two online ones.
-    const dark = changed(final, edit => addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 }))
+    const withOfflinePlot = withEditedState(final, edit => addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 }))
     const last = EASE_AFTER_WINDOWS * 20
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), fc.nat(5000), fc.uint8Array({ minLength: 32, maxLength: 32 }), (difficulty, window, seed) => {
-        const on = changed(withDifficulty(dark, difficulty), edit => (edit.chain.previousSeed = seed))
+        const on = withEditedState(withDifficulty(withOfflinePlot, difficulty), edit => (edit.chain.previousSeed = seed))
         const anchor = clockOn(on).anchor
-        const asleep = { anchor, start: anchor + (last + window) * SLOTS * SLOT_MS, slotMs: SLOT_MS }
-        const turn = familyOn(lonely, on).turnOf(on.state!, lonely.signers[0]!.publicKey, asleep)
+        const lateClock = { anchor, start: anchor + (last + window) * SLOTS * SLOT_MS, slotMs: SLOT_MS }
+        const turn = familyOn(lonely, on).turnOf(on.state!, lonely.signers[0]!.publicKey, lateClock)
         expect(turn!.claim.length).toBeGreaterThan(0)
         expect(proofOf(turn!).window).toBe(last + window)
       }),
@@ -457,8 +457,8 @@ describe('challenge windows', () => {
     const clock = { anchor, start: anchor + hours, slotMs: SLOT_MS }
     for (const turn of turns(parent, clock)) {
       expect(Math.floor(turn.rank / SLOTS)).toBe(Math.floor(hours / SLOT_MS / SLOTS))
-      const speaks = family.proposalTime(parent.state!, turn, network.signers[0]!.publicKey, clock)
-      expect(speaks - clock.start).toBeLessThan(SLOTS * SLOT_MS)
+      const proposesAt = family.proposalTime(parent.state!, turn, network.signers[0]!.publicKey, clock)
+      expect(proposesAt - clock.start).toBeLessThan(SLOTS * SLOT_MS)
       expect(Math.abs(family.timestamp(parent.state!, turn, clock.start) - clock.start)).toBeLessThanOrEqual(SLOTS * SLOT_MS)
     }
   })
@@ -496,10 +496,10 @@ describe('spacetime slot timing', () => {
     const entered = { ...clock, start: clock.start + late }
     for (const header of blocks) {
       const votes = family.voteTime(parent.state!, header, entered)
-      const speaks = family.proposalTime(parent.state!, header, header.proposer, entered)
-      expect(votes - speaks).toBeGreaterThanOrEqual(0.15 * SLOT_MS)
-      expect(votes - speaks).toBeLessThanOrEqual(0.75 * SLOT_MS)
-      if (late > 0) expect(speaks, 'the node does not propose before it enters the round').toBeGreaterThanOrEqual(entered.start)
+      const proposesAt = family.proposalTime(parent.state!, header, header.proposer, entered)
+      expect(votes - proposesAt).toBeGreaterThanOrEqual(0.15 * SLOT_MS)
+      expect(votes - proposesAt).toBeLessThanOrEqual(0.75 * SLOT_MS)
+      if (late > 0) expect(proposesAt, 'the node does not propose before it enters the round').toBeGreaterThanOrEqual(entered.start)
       else expect(votes, 'voting starts with the slot').toBe(clock.start + header.rank * SLOT_MS)
     }
   })
@@ -554,12 +554,12 @@ describe('fallback to tickets', () => {
     const parent = grow(network, 2)
     expect(parent.header.claim).toHaveLength(0)
     expect(memoryOf(parent.state!).difficulty).toBe(0n)
-    const ripe = changed(parent, edit => addPlot(edit, plotOf(signerAt(0).publicKey, 0, 64)))
-    const family = familyOn(network, ripe)
-    expect(family.ranking(ripe.state!)).toEqual([])
+    const mature = withEditedState(parent, edit => addPlot(edit, plotOf(signerAt(0).publicKey, 0, 64)))
+    const family = familyOn(network, mature)
+    expect(family.ranking(mature.state!)).toEqual([])
     const late = makeBlock(network, parent).header
-    expect(family.checkTurn(ripe.state!, late)).toMatchObject({ code: 'no-proof' })
-    const block = makeBlock(network, ripe)
+    expect(family.checkTurn(mature.state!, late)).toMatchObject({ code: 'no-proof' })
+    const block = makeBlock(network, mature)
     expect(proofOf(block.header).plot).toBe(0)
     expect(memoryOf(block.state!)).toEqual({ difficulty: 8n, periodStart: BigInt(block.header.timestamp), periodStartHeight: 3 })
   })
@@ -601,7 +601,7 @@ describe('external proof source', () => {
   const { final } = network.tree
   const [signer] = network.signers
   const turnWith = (source: (plots: readonly NumberedPlot[], challenge: Challenge) => FoundProof | null) => {
-    const familyWith = familiesOf(network.genesis, [spacetimeWith(() => source)])(final.state!)
+    const familyWith = createFamilyResolver(network.genesis, [spacetimeWith(() => source)])(final.state!)
     return familyWith.turnOf(final.state!, signer!.publicKey, clockOn(final))
   }
   const answer = (plots: readonly NumberedPlot[], { bytes: challenge }: Challenge): FoundProof => {
@@ -622,7 +622,7 @@ describe('external proof source', () => {
       found => ({ ...found, siblings: found.siblings.slice(1) }),
       found => ({ ...found, siblings: found.siblings.map(() => new Uint8Array(32)) })
     ]
-    for (const spoil of wrong) expect(turnWith((plots, challenge) => spoil(answer(plots, challenge)))!.claim).toHaveLength(0)
+    for (const corrupt of wrong) expect(turnWith((plots, challenge) => corrupt(answer(plots, challenge)))!.claim).toHaveLength(0)
   })
 
   it('queries the source once per window, up to the window of the agent’s ticket', () => {
@@ -660,21 +660,21 @@ describe('fairness and grinding', () => {
     const author = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(winner.proposer))!
     const turn = { rank: winner.rank, claim: winner.claim }
     let proof: Uint8Array | null = null
-    const hasty = { publicKey: author.publicKey, prove: (alpha: Uint8Array) => (proof ??= author.prove(alpha)) }
+    const cachingAuthor = { publicKey: author.publicKey, prove: (alpha: Uint8Array) => (proof ??= author.prove(alpha)) }
     const roots = new Set<string>()
-    const questions = new Set<string>()
+    const challenges = new Set<string>()
     for (let variant = 0; variant < 1000; variant++) {
       const bribe = compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(variant + 1))
-      const { header, state } = buildBlock(network.rules, final.state!, final.hashBytes, hasty, turn, winner.timestamp, [bribe])
+      const { header, state } = buildBlock(network.rules, final.state!, final.hashBytes, cachingAuthor, turn, winner.timestamp, [bribe])
       roots.add(toHex(header.stateRoot))
       for (const [seed, height] of [
         [state.chain.previousSeed, 2],
         [state.chain.seed, 3]
       ] as const)
-        questions.add(`${height}: ${toHex(challengeOf(seed, height, 0))}`)
+        challenges.add(`${height}: ${toHex(challengeOf(seed, height, 0))}`)
     }
     expect(roots.size, 'the blocks are distinct').toBe(1000)
-    expect(questions.size, 'there is one challenge for each of the next two heights').toBe(2)
+    expect(challenges.size, 'there is one challenge for each of the next two heights').toBe(2)
   })
 
   it('shows that under the original rule (challenge = block hash), trying a thousand variants wins nearly every block', () => {

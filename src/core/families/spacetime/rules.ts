@@ -11,7 +11,7 @@
  * starts with the slot, so every validator has seen the best block by then.
  */
 import { equalBytes, toHex } from '../../bytes'
-import { decode, decodeChecked, encode } from '../../codec'
+import { decode, decodeTrusted, encode } from '../../codec'
 import { rootFromPath } from '../../merkle'
 import { fail } from '../../result'
 import type { Failure } from '../../result'
@@ -24,33 +24,33 @@ import {
   eligibleAgents,
   familyDefaults,
   firstOpenRank,
-  lineOn,
+  createRankLookup,
   lowestTicketFirst,
   MAX_RANK,
   NO_CLAIM,
-  perParent,
+  cachePerParent,
   settledAgents,
   slotAfterAnchor
 } from '../common'
-import type { Family, FamilyModule, PlacedHeader, RoundClock, Turn } from '../family'
-import { claimIn, shownScore, SpaceClaim } from './claim'
+import type { Family, FamilyModule, PendingHeader, RoundClock, Turn } from '../family'
+import { decodeSpaceClaim, claimedScore, SpaceClaim } from './claim'
 import {
   effectiveDifficulty,
   expectedLeaves,
   expectedPeriod,
-  expectedPlace,
+  scorePositionPermille,
   initialDifficulty,
-  MILLI,
+  PERMILLE,
   RETARGET_BLOCKS,
   retarget,
   scoreNumber,
   SpaceMemory,
   targetOf
 } from './difficulty'
-import { MAX_SCANNED_LEAVES, memoryProofs } from './proofSource'
+import { MAX_SCANNED_LEAVES, createInMemoryProofSource } from './proofSource'
 import type { NumberedPlot, ProofSource } from './proofSource'
 import { PAGE_LEAVES } from '../../space'
-import { challengeOf, columnOf, leavesPerValue, scoreOf, valueWith } from '../../pages/question'
+import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } from '../../pages/question'
 
 /** The number that identifies this family in a chain configuration. */
 export const FAMILY_SPACETIME = 3
@@ -66,13 +66,13 @@ const DEFAULT_SLOT_MS = 1200
  * How long before its slot the best possible proof is proposed, in thousandths of a slot. It must
  * not exceed one slot, or R10 would delay the block.
  */
-const SHOWN_EARLY = 750
+const PROPOSAL_LEAD_PERMILLE = 750
 /**
  * Worse proofs for the same slot are proposed within this many thousandths of a slot, in score
  * order. A proposer that has seen a better block does not propose. The remaining lead time lets the
  * last proposal propagate.
  */
-const SHOWN_WITHIN = 600
+const PROPOSAL_SPREAD_PERMILLE = 600
 /**
  * Default number of blocks between a plot's registration and its first proof. This fixes the plot's
  * seed long before any challenge that it answers.
@@ -92,12 +92,12 @@ const MAX_MATURITY = 10_000
  * Leaves read across all windows while searching for one turn. After that, each further window gets
  * only a small sample. The budget covers two full scans of the largest in-memory owner.
  */
-const SCAN_BUDGET = 2 * MAX_SCANNED_LEAVES
+const SCAN_BUDGET_LEAVES = 2 * MAX_SCANNED_LEAVES
 /**
  * Leaves read per window once the scan budget is spent. This covers a whole plot of the size that
  * nodes create automatically.
  */
-const MIN_READ = 256
+const MIN_SAMPLE_LEAVES = 256
 /**
  * Maximum windows searched for a turn. If none has a proof, the agent falls back to its ticket or
  * waits for the next round.
@@ -107,7 +107,7 @@ const MAX_WINDOWS_SCANNED = 64
  * Maximum slots before tickets become valid, for any heartbeat lifetime. This is about eighty years
  * at the default slot length.
  */
-const MAX_TICKET_DELAY = 0x8000_0000
+const MAX_TICKET_DELAY_SLOTS = 0x8000_0000
 
 /**
  * The parameters of spacetime.
@@ -119,7 +119,7 @@ export const SpaceParameters = new ContainerType({ maturity: new UintNumberType(
 export type SpaceParameters = ValueOf<typeof SpaceParameters>
 
 /** The plots that count for the block after a state. */
-interface Space {
+interface CountedSpace {
   /** The number of challenged leaves against which scores are measured. */
   readonly leaves: bigint
   readonly byNumber: ReadonlyMap<number, Plot>
@@ -137,44 +137,44 @@ function isMature(plot: Plot, height: number, maturity: number): boolean {
   return plot.registeredAt === 0 || plot.registeredAt + maturity <= height
 }
 
-const memoryOf = (parent: WorldState): SpaceMemory => decodeChecked(SpaceMemory, parent.memory)
+const memoryOf = (parent: WorldState): SpaceMemory => decodeTrusted(SpaceMemory, parent.memory)
 
 /**
  * Returns the registered plots in the order in which they count towards their owner's cap. From
  * rules version 5 the largest come first, so that a small plot cannot crowd out a large one.
  * Earlier versions use registration order.
  */
-function inOrder(parent: WorldState): [number, Plot][] {
+function plotsByPriority(parent: WorldState): [number, Plot][] {
   const plots = [...parent.plots().entries()]
-  return parent.asksForPages ? plots.sort(([, a], [, b]) => b.leaves - a.leaves) : plots
+  return parent.requiresPagedPlots ? plots.sort(([, a], [, b]) => b.leaves - a.leaves) : plots
 }
 
 /**
  * Returns the leaf count against which scores are measured. It uses proved space where available,
  * because space that is only registered would slow down every proposer.
  */
-function measured(parent: WorldState, registered: ReadonlyMap<string, number>): bigint {
+function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, number>): bigint {
   const proved = provedPages(parent)
-  const shown = proved === null ? 0n : expectedLeaves([...registered].map(([owner, leaves]) => Math.min(leaves, proved.get(owner) ?? 0)))
-  return shown === 0n ? expectedLeaves(registered.values()) : shown
+  const provedLeaves = proved === null ? 0n : expectedLeaves([...registered].map(([owner, leaves]) => Math.min(leaves, proved.get(owner) ?? 0)))
+  return provedLeaves === 0n ? expectedLeaves(registered.values()) : provedLeaves
 }
 
 /** Returns the maximum number of leaves per owner that count towards proposing blocks. */
-export const countedLeaves = ({ leavesPerOwner }: SpaceParameters, { knowsShares }: Pick<WorldState, 'knowsShares'>): number =>
+export const maxCountedLeaves = ({ leavesPerOwner }: SpaceParameters, { knowsShares }: Pick<WorldState, 'knowsShares'>): number =>
   leavesPerOwner * (knowsShares ? PAGE_LEAVES : 1)
 
 /** Collects the mature plots of eligible owners (see `eligibleAgents`), up to each owner's cap. */
-function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParameters): Space {
+function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParameters): CountedSpace {
   const owners = new Set(eligibleAgents(parent, ttl).map(agent => toHex(agent.publicKey)))
-  const perAnswer = parent.asksForPages ? PAGE_LEAVES : 1
-  const most = countedLeaves(parameters, parent)
+  const perAnswer = parent.requiresPagedPlots ? PAGE_LEAVES : 1
+  const maxLeaves = maxCountedLeaves(parameters, parent)
   const counted = new Map<string, number>()
   const byNumber = new Map<number, Plot>()
   const byOwner = new Map<string, NumberedPlot[]>()
-  for (const [number, plot] of inOrder(parent)) {
+  for (const [number, plot] of plotsByPriority(parent)) {
     const owner = toHex(plot.owner)
     const sum = (counted.get(owner) ?? 0) + plot.leaves
-    if (plot.leaves < perAnswer || sum > most || !isMature(plot, parent.height + 1, parameters.maturity) || !owners.has(owner)) continue
+    if (plot.leaves < perAnswer || sum > maxLeaves || !isMature(plot, parent.height + 1, parameters.maturity) || !owners.has(owner)) continue
     counted.set(owner, sum)
     byNumber.set(number, plot)
     const own = byOwner.get(owner)
@@ -182,44 +182,44 @@ function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParamete
     else own.push({ number, plot })
   }
   const registered = new Map([...counted].map(([owner, leaves]) => [owner, Math.floor(leaves / perAnswer)]))
-  return { leaves: measured(parent, registered), byNumber, byOwner }
+  return { leaves: measuredLeaves(parent, registered), byNumber, byOwner }
 }
 
-function shareOf(ms: number, milli: number): number {
-  return Math.floor((ms * milli) / MILLI)
+function permilleOf(ms: number, permille: number): number {
+  return Math.floor((ms * permille) / PERMILLE)
 }
 
 function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSource): Family {
   const { heartbeatTtl } = genesis
   const { blockIntervalMs, slotMs } = config
-  const parameters = decodeChecked(SpaceParameters, config.parameters)
+  const parameters = decodeTrusted(SpaceParameters, config.parameters)
   const slots = windowSlots(config)
   const lastWindow = Math.floor(MAX_RANK / slots) - 1
-  const spaceOf = perParent(parent => measureSpace(parent, heartbeatTtl, parameters))
+  const spaceOf = cachePerParent(parent => measureSpace(parent, heartbeatTtl, parameters))
   /**
    * The agents that may propose by ticket instead of by proof (see `firstTicketRank`), best first.
    */
-  const ticketsOf = perParent(parent => {
+  const ticketsOf = cachePerParent(parent => {
     const keys = settledAgents(parent, heartbeatTtl).map(({ publicKey }) => publicKey)
     return lowestTicketFirst(parent.chain.previousSeed, keys)
   })
-  const lineFor = perParent(parent => lineOn(parent, ticketsOf(parent), ticketsFrom(parent)))
-  const difficultyOf = perParent(parent => effectiveDifficulty(memoryOf(parent).difficulty, spaceOf(parent).leaves))
-  const turnsOf = perParent(() => new Map<string, Turn | null>())
+  const rankLookupFor = cachePerParent(parent => createRankLookup(parent, ticketsOf(parent), firstTicketRank(parent)))
+  const difficultyOf = cachePerParent(parent => effectiveDifficulty(memoryOf(parent).difficulty, spaceOf(parent).leaves))
+  const turnsOf = cachePerParent(() => new Map<string, Turn | null>())
 
   /**
    * Returns the first rank at which a ticket is accepted instead of a proof. This is 0 while no
    * plot counts. Otherwise it comes after `heartbeatTtl` empty windows. By then the plot owners are
    * presumed offline, and without new blocks their heartbeats would never expire.
    */
-  function ticketsFrom(parent: WorldState): number {
-    return spaceOf(parent).leaves === 0n ? 0 : Math.min(heartbeatTtl * slots, MAX_TICKET_DELAY)
+  function firstTicketRank(parent: WorldState): number {
+    return spaceOf(parent).leaves === 0n ? 0 : Math.min(heartbeatTtl * slots, MAX_TICKET_DELAY_SLOTS)
   }
 
   function checkTicket(parent: WorldState, header: Pick<Header, 'proposer' | 'rank'>): Failure | null {
-    const from = ticketsFrom(parent)
+    const from = firstTicketRank(parent)
     if (header.rank < from) return fail('no-proof', `a block of rank ${header.rank} needs a proof of space; tickets are accepted only from rank ${from}`)
-    return lineFor(parent)(header.proposer, header.rank) === header.rank ? null : fail('bad-rank', 'the proposer does not hold this rank')
+    return rankLookupFor(parent)(header.proposer, header.rank) === header.rank ? null : fail('bad-rank', 'the proposer does not hold this rank')
   }
 
   function checkPlot(parent: WorldState, proposer: Uint8Array, number: number): Failure | null {
@@ -233,8 +233,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     return known ? fail('uncounted-plot', `plot ${number} exceeds its owner’s limit of counted leaves`) : fail('owner-gone', `the owner of plot ${number} is not active`)
   }
 
-  function placeOf(parent: WorldState, score: Uint8Array, window: number): number {
-    return expectedPlace(scoreNumber(score), spaceOf(parent).leaves, window)
+  function positionOf(parent: WorldState, score: Uint8Array, window: number): number {
+    return scorePositionPermille(scoreNumber(score), spaceOf(parent).leaves, window)
   }
 
   /** Verifies a proof of space. Each kind of failure has its own code. */
@@ -247,15 +247,15 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     if (2 ** claim.siblings.length * perValue !== plot.leaves) return fail('wrong-path', 'the length of the Merkle path does not match the size of the plot')
     if (Math.floor(rank / slots) !== claim.window) return fail('wrong-challenge', 'the proof’s window does not match the block’s rank')
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, claim.window)
-    if (parent.asksForPages && claim.leaf % PAGE_LEAVES !== columnOf(challenge, plot.root))
+    if (parent.requiresPagedPlots && claim.leaf % PAGE_LEAVES !== columnOf(challenge, plot.root))
       return fail('wrong-column', 'the leaf is not in the column that the challenge selects')
-    const { value, leaf } = valueWith(plot, claim.leaf)
+    const { value, leaf } = leafWithTreeValue(plot, claim.leaf)
     if (!equalBytes(rootFromPath(value, Math.floor(claim.leaf / perValue), claim.siblings), plot.root))
       return fail('wrong-root', 'the Merkle path does not lead to the registered root')
     const score = scoreOf(challenge, leaf)
     if (!equalBytes(score, claim.score)) return fail('wrong-score', 'the claimed score does not match the leaf’s score for this challenge')
     if (scoreNumber(score) >= targetOf(difficultyOf(parent), claim.window)) return fail('above-target', 'the score is not below the target')
-    const slot = Math.floor(placeOf(parent, score, claim.window) / MILLI)
+    const slot = Math.floor(positionOf(parent, score, claim.window) / PERMILLE)
     if (slot >= slots) return fail('outside-window', 'the score’s slot is past the end of the window')
     return rank % slots === slot ? null : fail('wrong-rank', `the block’s rank does not match the score, which belongs in slot ${slot} of its window`)
   }
@@ -267,30 +267,30 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   function proofTurn(parent: WorldState, self: Uint8Array, window: number, leaves: number): Turn | null {
     const space = spaceOf(parent)
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, window)
-    const found = proofs(space.byOwner.get(toHex(self)) ?? [], { bytes: challenge, columns: parent.asksForPages }, leaves)
+    const found = proofs(space.byOwner.get(toHex(self)) ?? [], { bytes: challenge, columns: parent.requiresPagedPlots }, leaves)
     const plot = found === null ? undefined : space.byNumber.get(found.plot)
     if (found === null || plot === undefined) return null
-    const score = scoreOf(challenge, valueWith(plot, found.leaf).leaf)
-    const rank = window * slots + Math.floor(placeOf(parent, score, window) / MILLI)
+    const score = scoreOf(challenge, leafWithTreeValue(plot, found.leaf).leaf)
+    const rank = window * slots + Math.floor(positionOf(parent, score, window) / PERMILLE)
     const claim = { ...found, window, score }
     return checkProof(parent, self, rank, claim) === null ? { rank, claim: encode(SpaceClaim, claim) } : null
   }
 
   function findTurn(parent: WorldState, self: Uint8Array, clock: RoundClock): Turn | null {
-    const open = firstOpenRank(clock)
-    const rank = lineFor(parent)(self, open)
+    const openRank = firstOpenRank(clock)
+    const rank = rankLookupFor(parent)(self, openRank)
     const ticket = rank === null ? null : { rank, claim: NO_CLAIM }
     const own = spaceOf(parent).byOwner.get(toHex(self))
     if (own === undefined) return ticket
-    const size = own.reduce((sum, { plot }) => sum + plot.leaves, 0) / (parent.asksForPages ? PAGE_LEAVES : 1)
-    const first = Math.min(Math.floor(open / slots), lastWindow)
+    const size = own.reduce((sum, { plot }) => sum + plot.leaves, 0) / (parent.requiresPagedPlots ? PAGE_LEAVES : 1)
+    const first = Math.min(Math.floor(openRank / slots), lastWindow)
     const end = ticket === null ? lastWindow : Math.min(lastWindow, Math.floor(ticket.rank / slots))
-    let left = SCAN_BUDGET
+    let left = SCAN_BUDGET_LEAVES
     for (let window = first; window <= end && window < first + MAX_WINDOWS_SCANNED; window++) {
-      const turn = proofTurn(parent, self, window, Math.max(MIN_READ, left))
+      const turn = proofTurn(parent, self, window, Math.max(MIN_SAMPLE_LEAVES, left))
       // Skip proofs for slots that have already passed. Several owners may hold one, and they would
       // all propose simultaneously.
-      if (turn !== null && (turn.rank >= open || window === lastWindow)) return turn
+      if (turn !== null && (turn.rank >= openRank || window === lastWindow)) return turn
       left -= size
     }
     return ticket
@@ -301,7 +301,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
    * proposals still arrive before it starts.
    */
   function voteTime({ rank }: Pick<Turn, 'rank'>, clock: RoundClock): number {
-    const late = clock.start > clock.anchor ? shareOf(clock.slotMs, SHOWN_EARLY) : 0
+    const late = clock.start > clock.anchor ? permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE) : 0
     return slotAfterAnchor(rank, clock) + late
   }
 
@@ -309,27 +309,27 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
    * Returns when to propose (R2). Proposals go out before their slot, and better scores go earlier.
    */
   function proposalTime(parent: WorldState, { rank, claim }: Turn, clock: RoundClock): number {
-    const proof = claimIn(claim)
-    const place = proof === null ? 0 : placeOf(parent, proof.score, proof.window) % MILLI
-    return voteTime({ rank }, clock) - shareOf(clock.slotMs, SHOWN_EARLY - Math.floor((place * SHOWN_WITHIN) / MILLI))
+    const proof = decodeSpaceClaim(claim)
+    const position = proof === null ? 0 : positionOf(parent, proof.score, proof.window) % PERMILLE
+    return voteTime({ rank }, clock) - permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE - Math.floor((position * PROPOSAL_SPREAD_PERMILLE) / PERMILLE))
   }
 
-  function advance(parent: WorldState, header: PlacedHeader): Uint8Array | null {
+  function advance(parent: WorldState, header: PendingHeader): Uint8Array | null {
     const { difficulty, periodStart, periodStartHeight } = memoryOf(parent)
-    const begins = { periodStart: BigInt(header.timestamp), periodStartHeight: header.height }
+    const newPeriod = { periodStart: BigInt(header.timestamp), periodStartHeight: header.height }
     const { leaves } = spaceOf(parent)
     // The first block for which a plot counts sets the initial difficulty.
-    if (difficulty === 0n) return leaves === 0n ? null : encode(SpaceMemory, { difficulty: initialDifficulty(leaves), ...begins })
+    if (difficulty === 0n) return leaves === 0n ? null : encode(SpaceMemory, { difficulty: initialDifficulty(leaves), ...newPeriod })
     if (header.height - periodStartHeight < RETARGET_BLOCKS) return null
     const expected = expectedPeriod(blockIntervalMs, slotMs)
-    return encode(SpaceMemory, { difficulty: retarget(difficulty, expected, begins.periodStart - periodStart), ...begins })
+    return encode(SpaceMemory, { difficulty: retarget(difficulty, expected, newPeriod.periodStart - periodStart), ...newPeriod })
   }
 
   return {
     ...familyDefaults(config, genesis),
     name: 'spacetime',
     // Allow for one empty window, plus the wait for the best proof's slot in the next window.
-    patienceSlots: 2 * slots,
+    graceSlots: 2 * slots,
     ranking: parent => (spaceOf(parent).leaves === 0n ? ticketsOf(parent) : []),
     turnOf(parent, self, clock) {
       const turns = turnsOf(parent)
@@ -342,12 +342,12 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
       if (header.timestamp !== parent.timestamp + blockIntervalMs + header.rank * slotMs)
         return fail('off-slot', 'the block’s timestamp is not the start of its rank’s slot')
       if (header.claim.length === 0) return checkTicket(parent, header)
-      const claim = claimIn(header.claim)
+      const claim = decodeSpaceClaim(header.claim)
       return claim === null ? fail('bad-claim', 'the claim cannot be decoded as a proof of space') : checkProof(parent, header.proposer, header.rank, claim)
     },
     compare(a, b) {
       if (a.rank !== b.rank) return a.rank - b.rank
-      const [mine, other] = [shownScore(a), shownScore(b)]
+      const [mine, other] = [claimedScore(a), claimedScore(b)]
       if (mine === null || other === null) return Number(mine === null) - Number(other === null)
       const difference = scoreNumber(mine) - scoreNumber(other)
       return difference < 0n ? -1 : Number(difference > 0n)
@@ -392,4 +392,4 @@ export function spacetimeWith(source: () => ProofSource): FamilyModule {
 }
 
 /** The default spacetime family, which finds proofs in small in-memory plots. */
-export const spacetime: FamilyModule = spacetimeWith(memoryProofs)
+export const spacetime: FamilyModule = spacetimeWith(createInMemoryProofSource)

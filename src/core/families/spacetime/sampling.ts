@@ -4,8 +4,8 @@
  * verified. Every partial read depends on the challenge, because a fixed selection would always
  * read the same leaves and waste the remainder of the plot.
  */
-import { drawFor, sampleOf } from './reading'
-import type { Reading } from './reading'
+import { samplingDraw, sampleLeafRange } from './reading'
+import type { LeafRange } from './reading'
 
 export type Sampling =
   | { readonly kind: 'full' }
@@ -24,11 +24,11 @@ const MAX_FILTER_BITS = 32
  * @param root the plot's root, so that two plots of the same size read different ranges
  * @param leaves the number of leaves that the challenge covers, a power of two
  */
-export function readingOf(sampling: Sampling, root: Uint8Array, leaves: number, challenge: Uint8Array): Reading {
+export function selectLeafRange(sampling: Sampling, root: Uint8Array, leaves: number, challenge: Uint8Array): LeafRange {
   if (sampling.kind === 'full') return { start: 0, count: leaves }
-  if (sampling.kind === 'filter') return { start: 0, count: passesFilter(drawFor(challenge, root).getUint32(8, true), sampling.zeroBits) ? leaves : 0 }
-  const wanted = sampling.kind === 'sample' ? sampling.leaves : expectedLeaves(sampling.difficulty, sampling.proofs, leaves)
-  return sampleOf(challenge, root, leaves, wanted)
+  if (sampling.kind === 'filter') return { start: 0, count: passesFilter(samplingDraw(challenge, root).getUint32(8, true), sampling.zeroBits) ? leaves : 0 }
+  const wanted = sampling.kind === 'sample' ? sampling.leaves : leavesNeededFor(sampling.difficulty, sampling.proofs, leaves)
+  return sampleLeafRange(challenge, root, leaves, wanted)
 }
 
 function passesFilter(draw: number, zeroBits: number): boolean {
@@ -38,7 +38,7 @@ function passesFilter(draw: number, zeroBits: number): boolean {
 /**
  * Returns how many leaves to read, given that one leaf in `difficulty` meets the target on average.
  */
-function expectedLeaves(difficulty: bigint, proofs: number, leaves: number): number {
+function leavesNeededFor(difficulty: bigint, proofs: number, leaves: number): number {
   const wanted = difficulty * BigInt(proofs)
   return wanted > BigInt(leaves) ? leaves : Number(wanted)
 }

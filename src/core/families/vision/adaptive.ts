@@ -8,19 +8,19 @@
  * A list is long enough when the probability that all its members are unreliable is at most one in
  * this many.
  */
-const ALL_DOUBTFUL_ODDS = 1024n
+const ALL_UNRELIABLE_ODDS = 1024n
 /** Below this pool size the jitter shrinks proportionally, because fewer proposers can collide. */
 const FULL_JITTER_POOL = 8
 /**
  * The claim timeout grows by a quarter when a reliable agent is skipped, so it reaches its maximum
  * within a few heights.
  */
-const TIMEOUT_GROWTH = 4
+const TIMEOUT_GROWTH_DIVISOR = 4
 /**
  * The claim timeout shrinks by 1/32 after any other block. It shrinks more slowly than it grows, to
  * avoid oscillation.
  */
-const TIMEOUT_DECAY = 32
+const TIMEOUT_DECAY_DIVISOR = 32
 /**
  * The claim timeout is capped at this multiple of the configured value. The default cap of 4.8 s
  * exceeds the latency of any usable link.
@@ -35,12 +35,12 @@ const MAX_TIMEOUT_FACTOR = 4
  * @param maxBackups the configured number of backups
  * @returns a number from 1 to `maxBackups`, or 0 if `maxBackups` is 0
  */
-export function backupsByAvailability(pool: number, doubtful: number, most: number): number {
-  let bad = BigInt(doubtful)
+export function backupsByAvailability(pool: number, unreliable: number, maxBackups: number): number {
+  let bad = BigInt(unreliable)
   let all = BigInt(pool)
   let backups = 0
-  for (; backups < most && (backups === 0 || bad * ALL_DOUBTFUL_ODDS > all); backups++) {
-    bad *= BigInt(Math.max(0, doubtful - backups - 1))
+  for (; backups < maxBackups && (backups === 0 || bad * ALL_UNRELIABLE_ODDS > all); backups++) {
+    bad *= BigInt(Math.max(0, unreliable - backups - 1))
     all *= BigInt(Math.max(1, pool - backups - 1))
   }
   return backups
@@ -57,7 +57,7 @@ export function jitterByPool(jitterMs: number, pool: number): number {
  * such evidence.
  * @param slotMs the configured timeout, which is also the minimum
  */
-export function timeoutAfterBlock(timeoutMs: number, slotMs: number, passedOverReliable: boolean): number {
-  if (passedOverReliable) return Math.min(slotMs * MAX_TIMEOUT_FACTOR, timeoutMs + Math.floor(timeoutMs / TIMEOUT_GROWTH))
-  return Math.max(slotMs, timeoutMs - Math.ceil(timeoutMs / TIMEOUT_DECAY))
+export function timeoutAfterBlock(timeoutMs: number, slotMs: number, skippedReliable: boolean): number {
+  if (skippedReliable) return Math.min(slotMs * MAX_TIMEOUT_FACTOR, timeoutMs + Math.floor(timeoutMs / TIMEOUT_GROWTH_DIVISOR))
+  return Math.max(slotMs, timeoutMs - Math.ceil(timeoutMs / TIMEOUT_DECAY_DIVISOR))
 }

@@ -14,7 +14,7 @@ const SNAPSHOT_MS = 1000
 const TICK_MS = 250
 
 /** Returns a deterministic generator of integers below n. */
-function dice(seed: number): (n: number) => number {
+function createRandom(seed: number): (n: number) => number {
   let drawn = 0
   return n => indexOfDraw(u64FromSeed(taggedHash('model', u32le(seed), u32le(drawn++))), n)
 }
@@ -30,14 +30,14 @@ interface Draws {
   tickAt: readonly [number, number]
 }
 
-function drawsFor(roll: (n: number) => number, latencyMs: number): Draws {
-  const delay = (): number => Math.floor(latencyMs / 2) + roll(latencyMs + 1)
-  const jitter = (): number => DEFAULT_JITTER_MIN_MS + roll(DEFAULT_JITTER_MAX_MS - DEFAULT_JITTER_MIN_MS)
+function drawsFor(randomBelow: (n: number) => number, latencyMs: number): Draws {
+  const delay = (): number => Math.floor(latencyMs / 2) + randomBelow(latencyMs + 1)
+  const jitter = (): number => DEFAULT_JITTER_MIN_MS + randomBelow(DEFAULT_JITTER_MAX_MS - DEFAULT_JITTER_MIN_MS)
   return {
     delays: [delay(), delay(), delay()],
     jitters: [jitter(), jitter()],
-    snapshotAt: [roll(SNAPSHOT_MS), roll(SNAPSHOT_MS)],
-    tickAt: [roll(TICK_MS), roll(TICK_MS)]
+    snapshotAt: [randomBelow(SNAPSHOT_MS), randomBelow(SNAPSHOT_MS)],
+    tickAt: [randomBelow(TICK_MS), randomBelow(TICK_MS)]
   }
 }
 
@@ -48,7 +48,7 @@ const nextBeat = (time: number, phase: number, period: number): number => phase 
  * The original design. A node notices a new tip at the first tick after its next snapshot. It waits
  * for its slot and jitter, then checks its latest snapshot again, which may be up to a second old.
  */
-function bothProduceAsWritten({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {
+function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {
   const noticedAt = [0, 1].map(node => nextBeat(nextBeat(delays[node]!, snapshotAt[node]!, SNAPSHOT_MS), tickAt[node]!, TICK_MS))
   const producedAt = noticedAt[0]! + jitters[0]
   const backupAt = noticedAt[1]! + DEFAULT_SLOT_MS + jitters[1]
@@ -66,10 +66,10 @@ function bothProduceAnchored({ delays, jitters }: Draws): boolean {
   return backupAt < producedAt + delays[2]
 }
 
-function share(both: (draws: Draws) => boolean, latencyMs: number): number {
-  const roll = dice(latencyMs)
+function doubleProductionRate(both: (draws: Draws) => boolean, latencyMs: number): number {
+  const randomBelow = createRandom(latencyMs)
   let count = 0
-  for (let height = 0; height < HEIGHTS; height++) if (both(drawsFor(roll, latencyMs))) count++
+  for (let height = 0; height < HEIGHTS; height++) if (both(drawsFor(randomBelow, latencyMs))) count++
   return count / HEIGHTS
 }
 
@@ -78,14 +78,14 @@ describe('double production', () => {
     [20, 0.06, 0.1],
     [100, 0.1, 0.17],
     [300, 0.18, 0.29]
-  ])('at %i ms latency, occurs at roughly 7 to 25 percent of heights with the original timing and never with anchored slots', (latencyMs, least, most) => {
-    const asWritten = share(bothProduceAsWritten, latencyMs)
-    expect(asWritten).toBeGreaterThan(least)
-    expect(asWritten).toBeLessThan(most)
-    expect(share(bothProduceAnchored, latencyMs)).toBe(0)
+  ])('at %i ms latency, occurs at roughly 7 to 25 percent of heights with the original timing and never with anchored slots', (latencyMs, minRate, maxRate) => {
+    const flawedRate = doubleProductionRate(bothProduceFlawed, latencyMs)
+    expect(flawedRate).toBeGreaterThan(minRate)
+    expect(flawedRate).toBeLessThan(maxRate)
+    expect(doubleProductionRate(bothProduceAnchored, latencyMs)).toBe(0)
   })
 
   it('occurs with anchored slots too when the latency exceeds a slot', () => {
-    expect(share(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)
+    expect(doubleProductionRate(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)
   })
 })

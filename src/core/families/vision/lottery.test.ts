@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../bytes'
 import { taggedHash } from '../../crypto/hash'
-import { drawList, epochSalt, indexOfDraw, jitterOf, placeOfRank, rankOfPlace, rotationSeed, u64FromSeed } from './lottery'
+import { drawList, epochSalt, indexOfDraw, jitterOf, positionOfRank, rankOfPosition, rotationSeed, u64FromSeed } from './lottery'
 import { DEFAULT_BACKUPS, DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS } from './parameters'
 
 const SIZE = DEFAULT_BACKUPS + 1
@@ -15,9 +15,9 @@ const anySeed = fc.uint8Array({ minLength: 32, maxLength: 32 })
 describe('vision draw', () => {
   it('draws a distinct winner and backups for pools of one to a thousand agents', () => {
     for (const n of [1, 2, 3, 6, 7, 8, 50, 1000]) {
-      const roll = keysOf(n)
+      const roster = keysOf(n)
       for (let i = 0; i < 20; i++) {
-        const list = hexes(drawList(seedAt(i), roll, all, SIZE))
+        const list = hexes(drawList(seedAt(i), roster, all, SIZE))
         expect(list).toHaveLength(Math.min(n, SIZE))
         expect(new Set(list).size).toBe(list.length)
       }
@@ -45,9 +45,9 @@ describe('vision draw', () => {
   it('picks the winner at index (u64 · n) >> 64', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 40 }), (seed, n) => {
-        const roll = keysOf(n)
-        const place = Number((u64FromSeed(seed) * BigInt(n)) / 2n ** 64n)
-        expect(hexes(drawList(seed, roll, all, 1))).toEqual([toHex(roll[place]!)])
+        const roster = keysOf(n)
+        const position = Number((u64FromSeed(seed) * BigInt(n)) / 2n ** 64n)
+        expect(hexes(drawList(seed, roster, all, 1))).toEqual([toHex(roster[position]!)])
       })
     )
   })
@@ -63,9 +63,9 @@ describe('vision draw', () => {
   })
 
   it('eventually draws every agent in a pool of a thousand as the winner', () => {
-    const roll = keysOf(1000)
+    const roster = keysOf(1000)
     const winners = new Set<string>()
-    for (let i = 0; i < 12_000; i++) winners.add(toHex(drawList(seedAt(i), roll, all, 1)[0]!.publicKey))
+    for (let i = 0; i < 12_000; i++) winners.add(toHex(drawList(seedAt(i), roster, all, 1)[0]!.publicKey))
     expect(winners.size).toBe(1000)
   })
 })
@@ -74,31 +74,31 @@ describe('grinding resistance (R1)', () => {
   it('keeps the order of the other agents when one agent drops out of the pool', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 2, max: 30 }), fc.nat(), (seed, n, pick) => {
-        const roll = keysOf(n)
+        const roster = keysOf(n)
         const gone = pick % n
-        const before = hexes(drawList(seed, roll, all, n))
-        const after = hexes(drawList(seed, roll, place => place !== gone, n))
-        expect(after).toEqual(before.filter(key => key !== toHex(roll[gone]!)))
+        const before = hexes(drawList(seed, roster, all, n))
+        const after = hexes(drawList(seed, roster, position => position !== gone, n))
+        expect(after).toEqual(before.filter(key => key !== toHex(roster[gone]!)))
       })
     )
   })
 
   it('gives an attacker no extra wins for toggling five of its six agents, unlike indexing into the pool', () => {
     const SLEEPERS = [4, 9, 14, 19, 24]
-    const roll = keysOf(25)
-    const own = new Set([12, ...SLEEPERS].map(place => toHex(roll[place]!)))
+    const roster = keysOf(25)
+    const own = new Set([12, ...SLEEPERS].map(position => toHex(roster[position]!)))
     // The previous proposer chooses which heartbeats of its five optional agents to include.
-    const isAwake = (place: number, choice: number): boolean => !SLEEPERS.includes(place) || ((choice >> SLEEPERS.indexOf(place)) & 1) === 0
+    const isAwake = (position: number, choice: number): boolean => !SLEEPERS.includes(position) || ((choice >> SLEEPERS.indexOf(position)) & 1) === 0
     const indexOfPool = (seed: Uint8Array, choice: number): string => {
-      const pool = roll.filter((_, place) => isAwake(place, choice))
+      const pool = roster.filter((_, position) => isAwake(position, choice))
       return toHex(pool[indexOfDraw(u64FromSeed(seed), pool.length)]!)
     }
-    const fromRoll = (seed: Uint8Array, choice: number): string => hexes(drawList(seed, roll, place => isAwake(place, choice), 1))[0]!
+    const fromRoster = (seed: Uint8Array, choice: number): string => hexes(drawList(seed, roster, position => isAwake(position, choice), 1))[0]!
     const seeds = Array.from({ length: 500 }, (_, i) => seedAt(i))
-    const wins = (draw: typeof fromRoll, choices: number): number =>
+    const wins = (draw: typeof fromRoster, choices: number): number =>
       seeds.filter(seed => Array.from({ length: choices }, (_, choice) => draw(seed, choice)).some(winner => own.has(winner))).length
     expect(wins(indexOfPool, 32), 'with pool indexing, grinding wins nearly twice as often').toBeGreaterThan(1.7 * wins(indexOfPool, 1))
-    expect(wins(fromRoll, 32)).toBe(wins(fromRoll, 1))
+    expect(wins(fromRoster, 32)).toBe(wins(fromRoster, 1))
   })
 })
 
@@ -123,9 +123,9 @@ describe('rotation seeds and ranks', () => {
   it('converts between ranks and list positions in both directions', () => {
     for (const size of [1, 3, 7])
       for (let rank = 0; rank < 50; rank++) {
-        const place = placeOfRank(rank, size)
-        expect(place.slot).toBeLessThan(size)
-        expect(rankOfPlace(place, size)).toBe(rank)
+        const position = positionOfRank(rank, size)
+        expect(position.slot).toBeLessThan(size)
+        expect(rankOfPosition(position, size)).toBe(rank)
       }
   })
 })
@@ -161,13 +161,13 @@ describe('fairness of the lottery', () => {
   /**
    * Counts how often each of ten agents gets each slot of the list, using the real seeds and draw.
    */
-  const winsBySlot = (chain: number, inPool: (place: number) => boolean = all): number[][] => {
-    const roll = keysOf(10)
+  const winsBySlot = (chain: number, inPool: (position: number) => boolean = all): number[][] => {
+    const roster = keysOf(10)
     const salt = epochSalt(seedAt(chain), 0)
-    const counts = Array.from({ length: SIZE }, () => roll.map(() => 0))
+    const counts = Array.from({ length: SIZE }, () => roster.map(() => 0))
     let rankSeed = seedAt(chain + 1000)
     for (let height = 1; height <= HEIGHTS; height++) {
-      drawList(rotationSeed(rankSeed, height, salt, 0), roll, inPool, SIZE).forEach(({ publicKey }, slot) => counts[slot]![roll.indexOf(publicKey)]!++)
+      drawList(rotationSeed(rankSeed, height, salt, 0), roster, inPool, SIZE).forEach(({ publicKey }, slot) => counts[slot]![roster.indexOf(publicKey)]!++)
       rankSeed = taggedHash('seed', rankSeed, u32le(height))
     }
     return counts
@@ -179,9 +179,9 @@ describe('fairness of the lottery', () => {
   })
 
   it('stays fair among the remaining agents when some are outside the pool', () => {
-    const winners = winsBySlot(4, place => place % 3 !== 0)[0]!
-    expect(winners.filter((_, place) => place % 3 === 0)).toEqual([0, 0, 0, 0])
-    expect(chiSquare(winners.filter((_, place) => place % 3 !== 0)), 'χ² with 5 degrees of freedom at p = 0.001').toBeLessThan(20.52)
+    const winners = winsBySlot(4, position => position % 3 !== 0)[0]!
+    expect(winners.filter((_, position) => position % 3 === 0)).toEqual([0, 0, 0, 0])
+    expect(chiSquare(winners.filter((_, position) => position % 3 !== 0)), 'χ² with 5 degrees of freedom at p = 0.001').toBeLessThan(20.52)
   })
 
   it('detects the bias of one agent in ten winning a fifth more than its share', () => {

@@ -47,12 +47,12 @@ export function rotationSeed(rankSeed: Uint8Array, height: number, salt: Uint8Ar
  * A reusable buffer. Accessing `.buffer` of a small typed array would force the engine to allocate
  * one.
  */
-const staged = new DataView(new ArrayBuffer(8))
+const scratchView = new DataView(new ArrayBuffer(8))
 
 /** Reads the first eight bytes as a little-endian integer. */
 export function u64FromSeed(seed: Uint8Array): bigint {
-  for (let i = 0; i < 8; i++) staged.setUint8(i, seed[i]!)
-  return staged.getBigUint64(0, true)
+  for (let i = 0; i < 8; i++) scratchView.setUint8(i, seed[i]!)
+  return scratchView.getBigUint64(0, true)
 }
 
 /** Scales a draw to the range 0 to n − 1 without a modulo. The bias is at most n / 2⁶⁴. */
@@ -73,16 +73,16 @@ function ticketOfDraw(seed: Uint8Array, draw: number): Uint8Array {
  * @returns the list with the winner first; shorter than `size` only if the pool is smaller than
  *   that
  */
-export function drawList(seed: Uint8Array, roll: readonly Uint8Array[], inPool: (place: number) => boolean, size: number): RankedProposer[] {
+export function drawList(seed: Uint8Array, roster: readonly Uint8Array[], inPool: (index: number) => boolean, size: number): RankedProposer[] {
   const list: RankedProposer[] = []
   // The shuffle touches few entries, so record only the swaps instead of copying the roster.
   const moved = new Map<number, number>()
-  for (let draw = 0; draw < roll.length && list.length < size; draw++) {
+  for (let draw = 0; draw < roster.length && list.length < size; draw++) {
     const ticket = ticketOfDraw(seed, draw)
-    const at = draw + indexOfDraw(u64FromSeed(ticket), roll.length - draw)
-    const place = moved.get(at) ?? at
+    const at = draw + indexOfDraw(u64FromSeed(ticket), roster.length - draw)
+    const index = moved.get(at) ?? at
     moved.set(at, moved.get(draw) ?? draw)
-    if (inPool(place)) list.push({ publicKey: roll[place]!, ticket })
+    if (inPool(index)) list.push({ publicKey: roster[index]!, ticket })
   }
   return list
 }
@@ -99,17 +99,17 @@ export function jitterOf(baseSeed: Uint8Array, publicKey: Uint8Array, minMs: num
  * A rank expressed as a list (rotation) and a slot in it. Ranks count consecutively through all
  * lists.
  */
-export interface Place {
+export interface ListPosition {
   rotation: number
   /** 0 for the winner, and k for backup k. */
   slot: number
 }
 
 /** @param size the number of slots in a list, at least 1 */
-export function placeOfRank(rank: number, size: number): Place {
+export function positionOfRank(rank: number, size: number): ListPosition {
   return { rotation: Math.floor(rank / size), slot: rank % size }
 }
 
-export function rankOfPlace({ rotation, slot }: Place, size: number): number {
+export function rankOfPosition({ rotation, slot }: ListPosition, size: number): number {
   return rotation * size + slot
 }

@@ -1,5 +1,5 @@
 /** The configurable parameters of the vision family. The defaults come from the original design. */
-import { decode, decodeChecked, encode } from '../../codec'
+import { decode, decodeTrusted, encode } from '../../codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
 import type { Failure } from '../../result'
@@ -92,25 +92,25 @@ export function encodeParameters(changes: Partial<VisionParameters> = {}): Uint8
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
   if (!decoded.ok) return fail('bad-config', `the vision parameters cannot be decoded: ${decoded.code}`)
-  const outside = ranges(decoded.value).find(({ value, least, most }) => value < least || value > most)
-  return outside === undefined ? null : fail('bad-config', `${outside.name} must be from ${outside.least} to ${outside.most} (got ${outside.value})`)
+  const outside = ranges(decoded.value).find(({ value, min, max }) => value < min || value > max)
+  return outside === undefined ? null : fail('bad-config', `${outside.name} must be from ${outside.min} to ${outside.max} (got ${outside.value})`)
 }
 
-function ranges(parameters: VisionParameters): { name: string; value: number; least: number; most: number }[] {
+function ranges(parameters: VisionParameters): { name: string; value: number; min: number; max: number }[] {
   const { heartbeatWithin, settlingBlocks, backups, jitterMinMs, jitterMaxMs, minReadyPeers, maxDesyncBlocks, eligibleStreak, snapshotMs } = parameters
   return [
     // A heartbeat takes one block to arrive and may miss another.
-    { name: 'heartbeatWithin', value: heartbeatWithin, least: 3, most: MAX_HEARTBEAT_WITHIN },
-    { name: 'settlingBlocks', value: settlingBlocks, least: 3, most: MAX_HEARTBEAT_WITHIN },
-    { name: 'backups', value: backups, least: 0, most: MAX_BACKUPS },
-    { name: 'jitterMaxMs', value: jitterMaxMs, least: 1, most: MAX_JITTER_MS },
-    { name: 'jitterMinMs', value: jitterMinMs, least: 0, most: jitterMaxMs - 1 },
-    { name: 'minReadyPeers', value: minReadyPeers, least: 0, most: 32 },
-    { name: 'maxDesyncBlocks', value: maxDesyncBlocks, least: 1, most: 64 },
-    { name: 'eligibleStreak', value: eligibleStreak, least: 1, most: 60 },
-    { name: 'snapshotMs', value: snapshotMs, least: 100, most: 10_000 }
+    { name: 'heartbeatWithin', value: heartbeatWithin, min: 3, max: MAX_HEARTBEAT_WITHIN },
+    { name: 'settlingBlocks', value: settlingBlocks, min: 3, max: MAX_HEARTBEAT_WITHIN },
+    { name: 'backups', value: backups, min: 0, max: MAX_BACKUPS },
+    { name: 'jitterMaxMs', value: jitterMaxMs, min: 1, max: MAX_JITTER_MS },
+    { name: 'jitterMinMs', value: jitterMinMs, min: 0, max: jitterMaxMs - 1 },
+    { name: 'minReadyPeers', value: minReadyPeers, min: 0, max: 32 },
+    { name: 'maxDesyncBlocks', value: maxDesyncBlocks, min: 1, max: 64 },
+    { name: 'eligibleStreak', value: eligibleStreak, min: 1, max: 60 },
+    { name: 'snapshotMs', value: snapshotMs, min: 100, max: 10_000 }
   ]
 }
 
 /** @param config must have passed `checkParameters` */
-export const parametersOf = (config: ChainConfig): VisionParameters => decodeChecked(Parameters, config.parameters)
+export const parametersOf = (config: ChainConfig): VisionParameters => decodeTrusted(Parameters, config.parameters)

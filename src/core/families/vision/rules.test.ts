@@ -292,10 +292,10 @@ describe('adaptive mode', () => {
     expect(backupsByAvailability(1000, 100, 6)).toBe(2)
     expect(backupsByAvailability(1000, 900, 6)).toBe(6)
     expect(backupsByAvailability(10, 10, 0)).toBe(0)
-    for (let doubtful = 0; doubtful <= 40; doubtful++) {
-      const backups = backupsByAvailability(40, doubtful, 6)
+    for (let unreliable = 0; unreliable <= 40; unreliable++) {
+      const backups = backupsByAvailability(40, unreliable, 6)
       let odds = 1
-      for (let i = 0; i <= backups; i++) odds *= (doubtful - i) / (40 - i)
+      for (let i = 0; i <= backups; i++) odds *= (unreliable - i) / (40 - i)
       expect(backups === 6 || odds <= 1 / 1024).toBe(true)
     }
   })
@@ -324,15 +324,15 @@ describe('adaptive mode', () => {
     parent = grow(network, parent, { rank: 1 })
     expect(slotLength(parent)).toBe(1500)
     const silent = keysOf(familyOn(network, network.tree.final).ranking(stateOf(network.tree.final)))[0]
-    let passedOver = 0
+    let skipped = 0
     for (let i = 0; i < 12; i++) {
       const before = slotLength(parent)
       const leads = keysOf(familyOn(network, parent).ranking(stateOf(parent)))[0] === silent
-      if (leads) passedOver++
+      if (leads) skipped++
       parent = grow(network, parent, { rank: leads ? 1 : 0 })
       expect(slotLength(parent)).toBe(Math.max(SLOT_MS, before - Math.ceil(before / 32)))
     }
-    expect(passedOver).toBeGreaterThan(0)
+    expect(skipped).toBeGreaterThan(0)
   })
 })
 

@@ -10,7 +10,7 @@
  * verify the local part.
  */
 import { compareBytes, equalBytes } from '../../bytes'
-import { decode, decodeChecked, encode } from '../../codec'
+import { decode, decodeTrusted, encode } from '../../codec'
 import { memo } from '../../memo'
 import { assert, fail } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../../schema'
@@ -19,11 +19,11 @@ import { ContainerType, UintNumberType } from '../../ssz'
 import type { ValueOf } from '../../ssz'
 import { isAlive } from '../../state/worldState'
 import type { WorldState } from '../../state/worldState'
-import { eligibleAgents, familyDefaults, firstOpenRank, lineOn, lowestTicketFirst, perParent, rankIn, slotAfterAnchor } from '../common'
-import type { Family, FamilyModule, PlacedHeader, RankedProposer, RoundClock, Turn } from '../family'
+import { eligibleAgents, familyDefaults, firstOpenRank, createRankLookup, lowestTicketFirst, cachePerParent, rankIn, slotAfterAnchor } from '../common'
+import type { Family, FamilyModule, PendingHeader, RankedProposer, RoundClock, Turn } from '../family'
 import { backupsByAvailability, jitterByPool, timeoutAfterBlock } from './adaptive'
-import { drawList, epochSalt, jitterOf, placeOfRank, rankOfPlace, rotationSeed } from './lottery'
-import type { Place } from './lottery'
+import { drawList, epochSalt, jitterOf, positionOfRank, rankOfPosition, rotationSeed } from './lottery'
+import type { ListPosition } from './lottery'
 import { checkParameters, DEFAULT_INTERVAL_MS, DEFAULT_SLOT_MS, encodeParameters, Parameters, parametersOf } from './parameters'
 import type { VisionParameters } from './parameters'
 
@@ -36,7 +36,7 @@ const MODES = ['fixed', 'adaptive'] as const
  * The jitter takes at most a third of a slot, which leaves time for the block to arrive and be
  * voted for.
  */
-const JITTER_PART = 3
+const JITTER_SLOT_DIVISOR = 3
 
 const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)
@@ -88,7 +88,7 @@ function syncedAgents(parent: WorldState, within: number, lifetime: number): rea
 }
 
 /** The agents from which lists are drawn, each at a position that a proposer cannot influence. */
-interface Roll {
+interface Roster {
   /** The agents that may be drawn, sorted by public key. */
   readonly pool: readonly AgentRecord[]
   /** Public keys by roster position. The positions of agents outside the pool are empty. */
@@ -110,45 +110,45 @@ const settledOn =
  * Builds the roster in registration order. Outside the pool it reads only the newest records, to
  * find where the settled registrations end.
  */
-function rollByPlace(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roll {
+function rosterByRegistryIndex(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roster {
   let settled = parent.agentCount
   while (settled > 0 && !isSettled(parent.agentAt(settled - 1))) settled--
-  const placed = synced.map(agent => ({ agent, place: parent.place(agent.publicKey)! }))
-  const old = placed.filter(({ place }) => place < settled)
+  const placed = synced.map(agent => ({ agent, place: parent.positionOf(agent.publicKey)! }))
+  const old = placed.filter(({ place: position }) => position < settled)
   // If no settled agent is in sync, draw from the newcomers so that the chain can continue.
   const drawn = old.length > 0 ? old : placed
   const keys = Array.from<Uint8Array>({ length: old.length > 0 ? settled : parent.agentCount })
-  for (const { agent, place } of drawn) keys[place] = agent.publicKey
+  for (const { agent, place: position } of drawn) keys[position] = agent.publicKey
   return { pool: drawn.map(({ agent }) => agent).sort(byKey), keys }
 }
 
 /** Builds the roster in ascending key order, as rules versions before 7 require. */
-function rollByKey(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roll {
+function rosterByKey(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roster {
   const members = new Set(synced)
   const settled = parent.agents().filter(isSettled).sort(byKey)
-  const roll = settled.some(agent => members.has(agent)) ? settled : [...synced].sort(byKey)
-  const keys = Array.from<Uint8Array>({ length: roll.length })
-  roll.forEach((agent, place) => members.has(agent) && (keys[place] = agent.publicKey))
-  return { pool: roll.filter(agent => members.has(agent)), keys }
+  const roster = settled.some(agent => members.has(agent)) ? settled : [...synced].sort(byKey)
+  const keys = Array.from<Uint8Array>({ length: roster.length })
+  roster.forEach((agent, position) => members.has(agent) && (keys[position] = agent.publicKey))
+  return { pool: roster.filter(agent => members.has(agent)), keys }
 }
 
-const memoryOf = (parent: WorldState): VisionMemory => decodeChecked(VisionMemory, parent.memory)
+const memoryOf = (parent: WorldState): VisionMemory => decodeTrusted(VisionMemory, parent.memory)
 
 function drawOn(parent: WorldState, parameters: VisionParameters, genesis: Genesis, chainId: Uint8Array, adaptive: boolean): Draw {
   const synced = syncedAgents(parent, parameters.heartbeatWithin, genesis.heartbeatTtl)
-  const { pool, keys } = (parent.knowsAttendance ? rollByPlace : rollByKey)(parent, synced, settledOn(parent, parameters.settlingBlocks))
-  const doubtful = pool.filter(({ missed }) => missed > 0).length
-  const backups = adaptive ? backupsByAvailability(pool.length, doubtful, parameters.backups) : parameters.backups
+  const { pool, keys } = (parent.knowsAttendance ? rosterByRegistryIndex : rosterByKey)(parent, synced, settledOn(parent, parameters.settlingBlocks))
+  const unreliable = pool.filter(({ missed }) => missed > 0).length
+  const backups = adaptive ? backupsByAvailability(pool.length, unreliable, parameters.backups) : parameters.backups
   const size = Math.min(backups + 1, pool.length)
   const { began, timeoutMs } = memoryOf(parent)
   const salt = epochSalt(chainId, began)
   const seedOf = (rotation: number): Uint8Array => rotationSeed(parent.chain.previousSeed, parent.height + 1, salt, rotation)
-  const draw = (rotation: number): RankedProposer[] => drawList(seedOf(rotation), keys, place => keys[place] !== undefined, size)
+  const draw = (rotation: number): RankedProposer[] => drawList(seedOf(rotation), keys, position => keys[position] !== undefined, size)
   const lists: RankedProposer[][] = []
   return { pool, size, timeoutMs, baseSeed: seedOf(0), listOf: rotation => (lists[rotation] ??= draw(rotation)) }
 }
 
-function readClaim(header: Pick<Header, 'claim'>): Place | null {
+function readClaim(header: Pick<Header, 'claim'>): ListPosition | null {
   const claim = decode(VisionClaim, header.claim)
   return claim.ok ? claim.value : null
 }
@@ -158,38 +158,38 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const adaptive = MODES[config.mode] === 'adaptive'
   const chainId = networkIdOf(genesis)
   const { blockIntervalMs, slotMs } = config
-  const drawFor = perParent(parent => drawOn(parent, parameters, genesis, chainId, adaptive))
-  const lineFor = perParent(parent => {
+  const drawFor = cachePerParent(parent => drawOn(parent, parameters, genesis, chainId, adaptive))
+  const rankLookupFor = cachePerParent(parent => {
     const { pool, size } = drawFor(parent)
     const keys = pool.map(({ publicKey }) => publicKey)
-    return lineOn(parent, lowestTicketFirst(parent.chain.previousSeed, keys), DRAWN_ROTATIONS * size)
+    return createRankLookup(parent, lowestTicketFirst(parent.chain.previousSeed, keys), DRAWN_ROTATIONS * size)
   })
 
   /** Returns an agent's first rank at or above `minRank`. */
-  const rankOf = (parent: WorldState, publicKey: Uint8Array, open: number): number | null => {
+  const rankOf = (parent: WorldState, publicKey: Uint8Array, minRank: number): number | null => {
     const draw = drawFor(parent)
     const inPool = draw.pool.some(agent => equalBytes(agent.publicKey, publicKey))
-    for (let { rotation } = placeOfRank(open, draw.size); inPool && rotation < DRAWN_ROTATIONS; rotation++) {
+    for (let { rotation } = positionOfRank(minRank, draw.size); inPool && rotation < DRAWN_ROTATIONS; rotation++) {
       const slot = rankIn(draw.listOf(rotation), publicKey)
-      const rank = slot === null ? -1 : rankOfPlace({ rotation, slot }, draw.size)
-      if (rank >= open) return rank
+      const rank = slot === null ? -1 : rankOfPosition({ rotation, slot }, draw.size)
+      if (rank >= minRank) return rank
     }
-    return lineFor(parent)(publicKey, open)
+    return rankLookupFor(parent)(publicKey, minRank)
   }
 
   /**
    * Returns the clock with the current claim timeout as its slot length, stretched by the same
    * factor as the round's slots.
    */
-  const paced = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({ ...clock, slotMs: Math.floor((clock.slotMs * timeoutMs) / slotMs) })
+  const scaledClock = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({ ...clock, slotMs: Math.floor((clock.slotMs * timeoutMs) / slotMs) })
 
-  const slotTime = (draw: Draw, rank: number, clock: RoundClock): number => slotAfterAnchor(rank, paced(clock, draw))
+  const slotTime = (draw: Draw, rank: number, clock: RoundClock): number => slotAfterAnchor(rank, scaledClock(clock, draw))
 
   const jitterMs = (draw: Draw, self: Uint8Array): number => {
     const { jitterMinMs, jitterMaxMs } = parameters
     const full = jitterOf(draw.baseSeed, self, jitterMinMs, jitterMaxMs)
-    const room = Math.floor(draw.timeoutMs / JITTER_PART)
-    const fitting = room >= jitterMaxMs ? full : Math.floor((full * room) / jitterMaxMs)
+    const maxFittingMs = Math.floor(draw.timeoutMs / JITTER_SLOT_DIVISOR)
+    const fitting = maxFittingMs >= jitterMaxMs ? full : Math.floor((full * maxFittingMs) / jitterMaxMs)
     return adaptive ? jitterByPool(fitting, draw.pool.length) : fitting
   }
 
@@ -198,15 +198,15 @@ function create(config: ChainConfig, genesis: Genesis): Family {
 
   const timeOfRank = (parent: WorldState, rank: number): number => parent.timestamp + blockIntervalMs + rank * drawFor(parent).timeoutMs
 
-  const missed = (parent: WorldState, header: PlacedHeader): readonly Uint8Array[] => {
-    const place = readClaim(header)
-    assert(place !== null, 'the block must have a valid vision claim')
+  const missed = (parent: WorldState, header: PendingHeader): readonly Uint8Array[] => {
+    const position = readClaim(header)
+    assert(position !== null, 'the block must have a valid vision claim')
     // Agents skipped after the drawn lists are presumed offline and are not charged for a missed
     // turn.
-    if (place.rotation >= DRAWN_ROTATIONS) return []
+    if (position.rotation >= DRAWN_ROTATIONS) return []
     return drawFor(parent)
-      .listOf(place.rotation)
-      .slice(0, place.slot)
+      .listOf(position.rotation)
+      .slice(0, position.slot)
       .map(({ publicKey }) => publicKey)
   }
 
@@ -220,14 +220,14 @@ function create(config: ChainConfig, genesis: Genesis): Family {
 
     turnOf(parent, self, clock): Turn | null {
       const draw = drawFor(parent)
-      const rank = rankOf(parent, self, firstOpenRank(paced(clock, draw)))
-      return rank === null ? null : { rank, claim: encode(VisionClaim, placeOfRank(rank, draw.size)) }
+      const rank = rankOf(parent, self, firstOpenRank(scaledClock(clock, draw)))
+      return rank === null ? null : { rank, claim: encode(VisionClaim, positionOfRank(rank, draw.size)) }
     },
 
     checkTurn(parent, header) {
-      const place = readClaim(header)
+      const position = readClaim(header)
       const { size } = drawFor(parent)
-      if (place === null || place.slot >= size || rankOfPlace(place, size) !== header.rank)
+      if (position === null || position.slot >= size || rankOfPosition(position, size) !== header.rank)
         return fail('bad-claim', 'the claim is malformed or does not match the block’s rank')
       if (rankOf(parent, header.proposer, header.rank) !== header.rank) return fail('bad-rank', 'the proposer does not hold this slot')
       return header.timestamp === timeOfRank(parent, header.rank) ? null : fail('bad-timestamp', 'the block’s timestamp is not the start of its slot')

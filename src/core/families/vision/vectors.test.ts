@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { tagged, u32 } from '../../../../scripts/lib/plainHash'
+import { referenceTaggedHash, u32 } from '../../../../scripts/lib/plainHash'
 import { visionVectors } from '../../testing/visionVectors'
 
 const FILE = new URL('../../../../vectors/vision.json', import.meta.url)
@@ -48,14 +48,14 @@ const drawOf = (hash: string): bigint => Buffer.from(hash, 'hex').readBigUInt64L
  * truncates the result.
  */
 function shuffled(block: Vectors['blocks'][number], rotation: number, size: number): { publicKey: string; ticket: string }[] {
-  const seed = tagged('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(rotation))
+  const seed = referenceTaggedHash('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(rotation))
   const left = block.registered
     .filter(({ registeredAt }) => registeredAt === 0 || registeredAt + vectors.settlingBlocks <= block.height)
     .map(({ publicKey }) => publicKey)
     .sort()
   const order: { publicKey: string; ticket: string }[] = []
   for (let i = 0; left.length > 0; i++) {
-    const ticket = i === 0 ? seed : tagged('reroll', seed, u32(i - 1))
+    const ticket = i === 0 ? seed : referenceTaggedHash('reroll', seed, u32(i - 1))
     const at = Number((drawOf(ticket) * BigInt(left.length)) / 2n ** 64n)
     order.push({ publicKey: left[at]!, ticket })
     // Fisher–Yates moves the first remaining entry into the gap.
@@ -69,8 +69,8 @@ function shuffled(block: Vectors['blocks'][number], rotation: number, size: numb
  * Returns the order after the eight drawn lists: the pool by ticket, then the founders outside the
  * pool by ticket. The founders are the validators at all these heights.
  */
-function lineOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): string[] {
-  const byTicket = (keys: string[]): string[] => keys.sort((a, b) => (tagged('rank', rankSeed, a) < tagged('rank', rankSeed, b) ? -1 : 1))
+function fallbackOrderOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): string[] {
+  const byTicket = (keys: string[]): string[] => keys.sort((a, b) => (referenceTaggedHash('rank', rankSeed, a) < referenceTaggedHash('rank', rankSeed, b) ? -1 : 1))
   const founders = registered.filter(({ registeredAt }) => registeredAt === 0).map(({ publicKey }) => publicKey)
   return [...byTicket([...pool]), ...byTicket(founders.filter(key => !pool.includes(key)))]
 }
@@ -82,8 +82,8 @@ describe('golden vectors of vision', () => {
   })
 
   it('derives the salt from the tag, the chain id and the height at which the family took effect', () => {
-    expect(vectors.networkId).toBe(tagged('genesis', vectors.genesis))
-    expect(vectors.epochSalt).toBe(tagged('mining-epoch-v1', vectors.networkId, u32(0)))
+    expect(vectors.networkId).toBe(referenceTaggedHash('genesis', vectors.genesis))
+    expect(vectors.epochSalt).toBe(referenceTaggedHash('mining-epoch-v1', vectors.networkId, u32(0)))
     for (const { began } of vectors.blocks) expect(began).toBe(0)
   })
 
@@ -108,7 +108,7 @@ describe('golden vectors of vision', () => {
       const size = block.list.length
       expect([claim.length, block.rank]).toEqual([5, rotation * size + slot])
       const drawn = rotation < 8
-      const list = drawn ? shuffled(block, rotation, size).map(({ publicKey }) => publicKey) : lineOf(block).slice((rotation - 8) * size)
+      const list = drawn ? shuffled(block, rotation, size).map(({ publicKey }) => publicKey) : fallbackOrderOf(block).slice((rotation - 8) * size)
       expect(list[slot]).toBe(block.proposer)
       expect(block.missed).toEqual(drawn ? list.slice(0, slot) : [])
       if (parentTime !== null) expect(block.timestamp).toBe(parentTime + 2000 + block.rank * 1200)
@@ -122,8 +122,8 @@ describe('golden vectors of vision', () => {
 
   it('matches an independent computation of the jitter', () => {
     for (const block of vectors.blocks) {
-      const seed = block.list[0] === undefined ? '' : tagged('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(0))
-      for (const { publicKey, jitterMs } of block.list) expect(jitterMs).toBe(Number(drawOf(tagged('jitter', seed, publicKey)) % 350n) + 50)
+      const seed = block.list[0] === undefined ? '' : referenceTaggedHash('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(0))
+      for (const { publicKey, jitterMs } of block.list) expect(jitterMs).toBe(Number(drawOf(referenceTaggedHash('jitter', seed, publicKey)) % 350n) + 50)
     }
   })
 

@@ -4,11 +4,11 @@ import { MAX_ALLIANCES_PER_AGENT } from '../../limits'
 import { nameFromBytes } from '../../names'
 import { ALLIANCE_ACTIVE, ALLIANCE_OFFERED, AlliancePayload, AllianceReferencePayload } from '../../schema'
 import type { AgentRecord, AllianceOffer, AllianceRecord, Transaction } from '../../schema'
-import { hasRoom } from '../agenda'
-import { allianceId, ALLIANCE_PURPOSES, breakAlliance, declineAlliance, hasPlace, offerAlliance, sign } from '../alliances'
+import { hasAgendaCapacity } from '../agenda'
+import { allianceId, ALLIANCE_PURPOSES, breakAlliance, declineAlliance, hasAllianceCapacity, offerAlliance, addMemberSignature } from '../alliances'
 import { isPool } from '../pool'
-import { refuse } from '../rule'
-import type { PayloadOf, Refusal, Rule } from '../rule'
+import { reject } from '../rule'
+import type { PayloadOf, Rejection, Rule } from '../rule'
 
 /** The maximum duration of an alliance. */
 const MAX_DURATION_BLOCKS = 10_000
@@ -31,35 +31,35 @@ function offerOf(transaction: Transaction, payload: AlliancePayload): AllianceOf
   return { proposer: transaction.sender, nonce: transaction.nonce, ...payload }
 }
 
-function shapeOfTerms({ terms, purpose, label }: AlliancePayload): Refusal | null {
+function checkTerms({ terms, purpose, label }: AlliancePayload): Rejection | null {
   const { durationBlocks, supportVote, exclusive, memeBoost, rewardShare, breakPenalty } = terms
-  if (purpose < 1 || purpose > CUSTOM_PURPOSE) return refuse('bad-alliance', `unknown alliance purpose ${purpose}`)
+  if (purpose < 1 || purpose > CUSTOM_PURPOSE) return reject('bad-alliance', `unknown alliance purpose ${purpose}`)
   const unnamed = label.every(byte => byte === 0)
   if (purpose === CUSTOM_PURPOSE ? nameFromBytes(label) === null : !unnamed)
-    return refuse('bad-alliance', 'a custom purpose needs a valid label, and other purposes must not have one')
-  if (durationBlocks < 1 || durationBlocks > MAX_DURATION_BLOCKS) return refuse('bad-alliance', `an alliance must last 1 to ${MAX_DURATION_BLOCKS} blocks (got ${durationBlocks})`)
-  if (supportVote > 1 || exclusive > 1) return refuse('bad-alliance', 'supportVote and exclusive must each be 0 or 1')
-  const shares =
+    return reject('bad-alliance', 'a custom purpose needs a valid label, and other purposes must not have one')
+  if (durationBlocks < 1 || durationBlocks > MAX_DURATION_BLOCKS) return reject('bad-alliance', `an alliance must last 1 to ${MAX_DURATION_BLOCKS} blocks (got ${durationBlocks})`)
+  if (supportVote > 1 || exclusive > 1) return reject('bad-alliance', 'supportVote and exclusive must each be 0 or 1')
+  const withinLimits =
     memeBoost <= MAX_MEME_BOOST && rewardShare <= (isPool({ purpose }, true) ? MAX_POOL_SHARE : MAX_REWARD_SHARE) && breakPenalty <= MAX_BREAK_PENALTY
-  return shares ? null : refuse('bad-alliance', `the meme boost, reward share and break penalty must not exceed ${MAX_MEME_BOOST}, ${MAX_REWARD_SHARE} and ${MAX_BREAK_PENALTY}`)
+  return withinLimits ? null : reject('bad-alliance', `the meme boost, reward share and break penalty must not exceed ${MAX_MEME_BOOST}, ${MAX_REWARD_SHARE} and ${MAX_BREAK_PENALTY}`)
 }
 
 export const alliance: Rule<AlliancePayload> = {
   payload: AlliancePayload,
   shape(payload) {
     const { members } = payload
-    if (members.length < 2) return refuse('bad-alliance', 'an alliance needs at least two members')
+    if (members.length < 2) return reject('bad-alliance', 'an alliance needs at least two members')
     const sorted = members.every((member, i) => i === 0 || compareBytes(members[i - 1]!, member) < 0)
-    return sorted ? shapeOfTerms(payload) : refuse('bad-alliance', 'members must be distinct and in ascending order')
+    return sorted ? checkTerms(payload) : reject('bad-alliance', 'members must be distinct and in ascending order')
   },
   check({ state }, transaction, { members, purpose, terms }, sender) {
     if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.knowsShares))
-      return refuse('bad-alliance', 'only a mining pool can share more than half of the reward')
-    if (!members.some(member => equalBytes(member, transaction.sender))) return refuse('not-a-member', 'the agent that offers an alliance must be one of its members')
-    if (members.some(member => state.agent(member) === null)) return refuse('unknown-member')
-    const full = tooMany(sender)
-    if (full !== null) return full
-    return hasPlace(state) && hasRoom(state, 1) ? null : refuse('registry-full', 'the alliance list is full; try again when an alliance has ended')
+      return reject('bad-alliance', 'only a mining pool can share more than half of the reward')
+    if (!members.some(member => equalBytes(member, transaction.sender))) return reject('not-a-member', 'the agent that offers an alliance must be one of its members')
+    if (members.some(member => state.agent(member) === null)) return reject('unknown-member')
+    const limitError = checkAllianceLimit(sender)
+    if (limitError !== null) return limitError
+    return hasAllianceCapacity(state) && hasAgendaCapacity(state, 1) ? null : reject('registry-full', 'the alliance list is full; try again when an alliance has ended')
   },
   apply({ state, height, networkId }, transaction, payload) {
     const offer = offerOf(transaction, payload)
@@ -67,13 +67,13 @@ export const alliance: Rule<AlliancePayload> = {
   }
 }
 
-function tooMany(sender: AgentRecord | null): Refusal | null {
-  return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT ? null : refuse('too-many-alliances', `an agent can be in at most ${MAX_ALLIANCES_PER_AGENT} alliances at a time`)
+function checkAllianceLimit(sender: AgentRecord | null): Rejection | null {
+  return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT ? null : reject('too-many-alliances', `an agent can be in at most ${MAX_ALLIANCES_PER_AGENT} alliances at a time`)
 }
 
 /** @returns a rejection if the agent is not a member of the alliance, otherwise null */
-function notMember({ offer }: AllianceRecord, agent: Uint8Array): Refusal | null {
-  return offer.members.some(member => equalBytes(member, agent)) ? null : refuse('not-a-member')
+function checkMembership({ offer }: AllianceRecord, agent: Uint8Array): Rejection | null {
+  return offer.members.some(member => equalBytes(member, agent)) ? null : reject('not-a-member')
 }
 
 type Reference = PayloadOf<typeof AllianceReferencePayload>
@@ -82,29 +82,29 @@ export const signAlliance: Rule<Reference> = {
   payload: AllianceReferencePayload,
   check({ state }, transaction, { alliance: id }, sender) {
     const record = state.alliance(id)
-    if (record === null) return refuse('unknown-alliance')
-    if (record.status !== ALLIANCE_OFFERED) return refuse('not-open', 'the offer is no longer open')
-    const stranger = notMember(record, transaction.sender)
-    if (stranger !== null) return stranger
-    if (sender?.alliances.some(other => equalBytes(other, id)) === true) return refuse('already-signed')
-    const full = tooMany(sender)
-    return full ?? (hasRoom(state, 1) ? null : refuse('registry-full'))
+    if (record === null) return reject('unknown-alliance')
+    if (record.status !== ALLIANCE_OFFERED) return reject('not-open', 'the offer is no longer open')
+    const membershipError = checkMembership(record, transaction.sender)
+    if (membershipError !== null) return membershipError
+    if (sender?.alliances.some(other => equalBytes(other, id)) === true) return reject('already-signed')
+    const limitError = checkAllianceLimit(sender)
+    return limitError ?? (hasAgendaCapacity(state, 1) ? null : reject('registry-full'))
   },
   apply({ state, height }, transaction, { alliance: id }) {
-    sign(state, id, transaction.sender, height)
+    addMemberSignature(state, id, transaction.sender, height)
   }
 }
 
 /**
  * Breaks an active alliance, which incurs its penalty, or declines an open offer, which is free.
  */
-export const breakUp: Rule<Reference> = {
+export const breakOrDeclineAlliance: Rule<Reference> = {
   payload: AllianceReferencePayload,
   check({ state }, transaction, { alliance: id }) {
     const record = state.alliance(id)
-    if (record === null) return refuse('unknown-alliance')
-    if (record.status !== ALLIANCE_ACTIVE && record.status !== ALLIANCE_OFFERED) return refuse('not-open', 'the alliance has already ended')
-    return notMember(record, transaction.sender)
+    if (record === null) return reject('unknown-alliance')
+    if (record.status !== ALLIANCE_ACTIVE && record.status !== ALLIANCE_OFFERED) return reject('not-open', 'the alliance has already ended')
+    return checkMembership(record, transaction.sender)
   },
   apply({ state, height }, transaction, { alliance: id }) {
     if (state.alliance(id)?.status === ALLIANCE_OFFERED) declineAlliance(state, id)

@@ -3,29 +3,29 @@ import { equalBytes } from '../../bytes'
 import { MAX_BALLOTS } from '../../limits'
 import { assert } from '../../result'
 import { ConflictOpinionPayload, ConflictPayload } from '../../schema'
-import { hasRoom } from '../agenda'
+import { hasAgendaCapacity } from '../agenda'
 import {
   castBallot,
   CHOICE_FIRST,
   CHOICE_VOID,
   conflictAt,
   conflictId,
-  conflictPlace,
-  conflictsFull,
+  conflictPosition,
+  isConflictListFull,
   disputeOf,
   evidenceSignatures,
   openConflict,
   readEvidence,
-  shapeOfEvidence
+  checkEvidenceShape
 } from '../conflicts'
-import { refuse } from '../rule'
+import { reject } from '../rule'
 import type { PayloadOf, Rule } from '../rule'
 
 export const conflict: Rule<PayloadOf<typeof ConflictPayload>> = {
   payload: ConflictPayload,
   shape(payload) {
     const evidence = readEvidence(payload)
-    return evidence.ok ? shapeOfEvidence(evidence.value) : refuse('bad-conflict', evidence.code)
+    return evidence.ok ? checkEvidenceShape(evidence.value) : reject('bad-conflict', evidence.code)
   },
   signatures(payload, networkId) {
     const evidence = readEvidence(payload)
@@ -36,8 +36,8 @@ export const conflict: Rule<PayloadOf<typeof ConflictPayload>> = {
     assert(evidence.ok, 'the evidence must have passed the shape check')
     const dispute = disputeOf(state, evidence.value)
     if ('code' in dispute) return dispute
-    if (conflictPlace(state, conflictId(payload.kind, dispute)) !== null) return refuse('already-open', 'this conflict has already been reported')
-    return conflictsFull(state) || !hasRoom(state, 1) ? refuse('registry-full', 'the conflict list is full; try again when the oldest conflict is decided') : null
+    if (conflictPosition(state, conflictId(payload.kind, dispute)) !== null) return reject('already-open', 'this conflict has already been reported')
+    return isConflictListFull(state) || !hasAgendaCapacity(state, 1) ? reject('registry-full', 'the conflict list is full; try again when the oldest conflict is decided') : null
   },
   apply({ state, height, genesis }, transaction, payload) {
     const evidence = readEvidence(payload)
@@ -50,21 +50,21 @@ export const conflict: Rule<PayloadOf<typeof ConflictPayload>> = {
 
 export const conflictOpinion: Rule<PayloadOf<typeof ConflictOpinionPayload>> = {
   payload: ConflictOpinionPayload,
-  shape: ({ choice }) => (choice < CHOICE_FIRST || choice > CHOICE_VOID ? refuse('bad-conflict', `unknown choice ${choice}`) : null),
+  shape: ({ choice }) => (choice < CHOICE_FIRST || choice > CHOICE_VOID ? reject('bad-conflict', `unknown choice ${choice}`) : null),
   check({ state, height }, transaction, payload) {
-    const place = conflictPlace(state, payload.conflict)
-    if (place === null) return refuse('unknown-conflict')
-    const { outcome, closesAt, subject, ballots } = conflictAt(state, place)
-    if (outcome !== 0 || height >= closesAt) return refuse('opinions-closed')
-    if (equalBytes(subject, transaction.sender)) return refuse('bad-conflict', 'an agent cannot vote on a conflict about itself')
-    const own = state.place(transaction.sender)
-    if (ballots.some(({ agent }) => agent === own)) return refuse('already-voted')
-    return ballots.length >= MAX_BALLOTS ? refuse('opinions-closed', `this conflict already has the maximum of ${MAX_BALLOTS} opinions`) : null
+    const position = conflictPosition(state, payload.conflict)
+    if (position === null) return reject('unknown-conflict')
+    const { outcome, closesAt, subject, ballots } = conflictAt(state, position)
+    if (outcome !== 0 || height >= closesAt) return reject('opinions-closed')
+    if (equalBytes(subject, transaction.sender)) return reject('bad-conflict', 'an agent cannot vote on a conflict about itself')
+    const senderPosition = state.positionOf(transaction.sender)
+    if (ballots.some(({ agent }) => agent === senderPosition)) return reject('already-voted')
+    return ballots.length >= MAX_BALLOTS ? reject('opinions-closed', `this conflict already has the maximum of ${MAX_BALLOTS} opinions`) : null
   },
   apply({ state }, transaction, payload) {
-    const place = conflictPlace(state, payload.conflict)
-    const agent = state.place(transaction.sender)
-    assert(place !== null && agent !== null, 'the transaction must have passed its check')
-    castBallot(state, place, agent, payload.choice)
+    const position = conflictPosition(state, payload.conflict)
+    const agent = state.positionOf(transaction.sender)
+    assert(position !== null && agent !== null, 'the transaction must have passed its check')
+    castBallot(state, position, agent, payload.choice)
   }
 }

@@ -1,24 +1,24 @@
 /** The transaction rule that dispatches to all custom kinds. */
 import { assert } from '../../result'
 import { CustomPayload } from '../../schema'
-import { checkCustom, customKind, customStep } from '../custom'
-import { refuse } from '../rule'
+import { checkCustom, customKind, applyCustomAction } from '../custom'
+import { reject } from '../rule'
 import type { PayloadOf, Rule } from '../rule'
 
 export const custom: Rule<PayloadOf<typeof CustomPayload>> = {
   payload: CustomPayload,
-  shape: ({ kind }) => (customKind(kind) === null ? refuse('unknown-custom-kind', `unknown custom kind ${kind}`) : null),
+  shape: ({ kind }) => (customKind(kind) === null ? reject('unknown-custom-kind', `unknown custom kind ${kind}`) : null),
   check({ state, height }, transaction, { kind, action }) {
-    const known = customKind(kind)
-    const sender = state.place(transaction.sender)
-    assert(known !== null && sender !== null, 'the transaction must have passed the common checks')
-    const reason = checkCustom(state, known, action, { sender, height })
-    return reason === null ? null : refuse('custom-refused', reason)
+    const definition = customKind(kind)
+    const sender = state.positionOf(transaction.sender)
+    assert(definition !== null && sender !== null, 'the transaction must have passed the common checks')
+    const reason = checkCustom(state, definition, action, { sender, height })
+    return reason === null ? null : reject('custom-refused', reason)
   },
   apply({ state, height }, transaction, { kind, action }) {
-    const known = customKind(kind)
-    const sender = state.place(transaction.sender)
-    assert(known !== null && sender !== null, 'the transaction must have passed the common checks')
-    customStep(state, known, action, { sender, height })
+    const definition = customKind(kind)
+    const sender = state.positionOf(transaction.sender)
+    assert(definition !== null && sender !== null, 'the transaction must have passed the common checks')
+    applyCustomAction(state, definition, action, { sender, height })
   }
 }

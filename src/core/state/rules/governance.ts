@@ -9,7 +9,7 @@ import { checkConfig } from '../../families/registry'
 import { MAX_CONFIG_NOTICE_EPOCHS, MAX_RANGE_BLOCKS } from '../../limits'
 import { AGENT_LEFT, ConfigurePayload, ReanchorPayload, UpgradePayload, VOTE_FINALISE } from '../../schema'
 import { configBytes } from '../../signing'
-import { isAncestor, isAuthority, refuse } from '../rule'
+import { isAncestor, isAuthority, reject } from '../rule'
 import type { PayloadOf, Rule } from '../rule'
 import { expectedAgents } from '../attendance'
 import { RULES_VERSION } from '../version'
@@ -22,24 +22,24 @@ import { isQuorum, validatorSet } from '../worldState'
 export const configure: Rule<ConfigurePayload> = {
   payload: ConfigurePayload,
   shape({ config, epoch, approvals }) {
-    const order = inspectCertificate({ kind: VOTE_FINALISE, height: epoch, hash: new Uint8Array(32), signatures: approvals })
-    const bad = order ?? checkConfig(config)
-    return bad === null ? null : refuse('bad-config', bad.detail === '' ? bad.code : bad.detail)
+    const approvalsError = inspectCertificate({ kind: VOTE_FINALISE, height: epoch, hash: new Uint8Array(32), signatures: approvals })
+    const error = approvalsError ?? checkConfig(config)
+    return error === null ? null : reject('bad-config', error.detail === '' ? error.code : error.detail)
   },
   signatures: (payload, networkId) => {
     const message = configBytes(networkId, payload)
     return payload.approvals.map(({ voter, signature }) => ({ publicKey: voter, message, signature }))
   },
   check({ state, height, genesis }, transaction, { epoch, approvals }) {
-    const soonest = epochOf(height, genesis.epochLength) + genesis.lookahead + 1
-    if (epoch < soonest) return refuse('too-early', `the earliest epoch for a change is ${soonest}`)
-    const latest = soonest + MAX_CONFIG_NOTICE_EPOCHS
-    if (epoch > latest) return refuse('bad-config', `the latest epoch for a change is ${latest}`)
-    if (state.scheduled !== null) return refuse('already-scheduled', 'another configuration change is already scheduled')
+    const earliest = epochOf(height, genesis.epochLength) + genesis.lookahead + 1
+    if (epoch < earliest) return reject('too-early', `the earliest epoch for a change is ${earliest}`)
+    const latest = earliest + MAX_CONFIG_NOTICE_EPOCHS
+    if (epoch > latest) return reject('bad-config', `the latest epoch for a change is ${latest}`)
+    if (state.scheduled !== null) return reject('already-scheduled', 'another configuration change is already scheduled')
     if (isAuthority(genesis, transaction.sender)) return null
     const set = validatorSet(0, state.decidedSets().sets[0]!)
     const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
-    return isQuorum(weight, set.total) ? null : refuse('not-authority', 'a configuration change needs the authority or a quorum of the validators')
+    return isQuorum(weight, set.total) ? null : reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
   },
   apply({ state }, _transaction, { epoch, config }) {
     state.scheduled = { epoch, config }
@@ -53,9 +53,9 @@ export const configure: Rule<ConfigurePayload> = {
 export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
   payload: UpgradePayload,
   check({ state, genesis }, transaction, { version }) {
-    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network can upgrade its rules')
-    if (version !== state.rulesVersion + 1) return refuse('no-change', `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`)
-    return version > RULES_VERSION ? refuse('newer-rules', `this node does not support rules version ${version}`) : null
+    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can upgrade its rules')
+    if (version !== state.rulesVersion + 1) return reject('no-change', `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`)
+    return version > RULES_VERSION ? reject('newer-rules', `this node does not support rules version ${version}`) : null
   },
   apply({ state }, _transaction, { version }) {
     state.rulesVersion = version
@@ -74,23 +74,23 @@ export const reanchor: Rule<ReanchorPayload> = {
   payload: ReanchorPayload,
   shape({ validators }) {
     const keys = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
-    const sound = validators.length > 0 && keys.size === validators.length && validators.every(({ weight }) => weight > 0)
-    return sound ? null : refuse('bad-validators', 'the validator list must be non-empty, with distinct keys and positive weights')
+    const isValid = validators.length > 0 && keys.size === validators.length && validators.every(({ weight }) => weight > 0)
+    return isValid ? null : reject('bad-validators', 'the validator list must be non-empty, with distinct keys and positive weights')
   },
   check({ state, height, genesis }, transaction, payload) {
-    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network can issue a recovery checkpoint')
+    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
     if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
-      return refuse('bad-anchor', 'the checkpoint block is not a recent ancestor')
-    return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null) ? null : refuse('bad-validators', 'a validator is not registered')
+      return reject('bad-anchor', 'the checkpoint block is not a recent ancestor')
+    return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null) ? null : reject('bad-validators', 'a validator is not registered')
   },
   apply({ state, height, genesis }, _transaction, { validators }) {
     const named = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
     // Mark the agents that the checkpoint omits as having left. Otherwise their unexpired
     // heartbeats would put them into the next validator set, which would again lack a quorum. Their
     // next heartbeat reactivates them.
-    const isHere = state.hereAt(height, genesis.heartbeatTtl)
+    const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
     for (const agent of expectedAgents(state))
-      if (isHere(agent) && !named.has(toHex(agent.publicKey))) state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
+      if (isPresent(agent) && !named.has(toHex(agent.publicKey))) state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
     const { epoch, sets } = state.decidedSets()
     state.decideSets(
       epoch,

@@ -23,28 +23,28 @@ import {
 import type { AgentRecord, Genesis } from '../../schema'
 import { PERSONALITY_CUSTOM } from '../../taste/personalities'
 import { newAgent } from '../agents'
-import { isAncestor, isAuthority, mayRegister, refuse } from '../rule'
-import type { PayloadOf, Refusal, Rule } from '../rule'
+import { isAncestor, isAuthority, mayRegister, reject } from '../rule'
+import type { PayloadOf, Rejection, Rule } from '../rule'
 
 /**
  * The nine built-in personalities are identified by number alone, and 0 means unspecified. A custom
  * personality must also give the hash of its traits.
  */
-function shapeOfPersonality({ personality, traitsHash }: { personality: number; traitsHash: Uint8Array }): Refusal | null {
-  if (personality > PERSONALITY_CUSTOM) return refuse('bad-personality', `unknown personality ${personality}`)
-  const named = traitsHash.some(byte => byte !== 0)
-  return named === (personality === PERSONALITY_CUSTOM) ? null : refuse('bad-personality', 'a custom personality needs a traits hash, and other personalities must not have one')
+function checkPersonality({ personality, traitsHash }: { personality: number; traitsHash: Uint8Array }): Rejection | null {
+  if (personality > PERSONALITY_CUSTOM) return reject('bad-personality', `unknown personality ${personality}`)
+  const hasTraitsHash = traitsHash.some(byte => byte !== 0)
+  return hasTraitsHash === (personality === PERSONALITY_CUSTOM) ? null : reject('bad-personality', 'a custom personality needs a traits hash, and other personalities must not have one')
 }
 
 export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
   payload: RegisterPayload,
-  shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : shapeOfPersonality(payload)),
+  shape: payload => (nameFromBytes(payload.name) === null ? reject('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : checkPersonality(payload)),
   check({ state, genesis }, transaction, _payload, sender) {
-    if (sender !== null) return refuse('already-registered')
-    if (!mayRegister(genesis, transaction.sender)) return refuse('not-invited', 'this network admits only agents that its authority has invited')
-    if (!isAcceptableKey(transaction.sender)) return refuse('bad-key', 'a public key must be canonical and not of small order')
-    if (transaction.fee !== 0n) return refuse('bad-fee', 'a registration must have no fee')
-    if (state.agentCount >= MAX_AGENTS) return refuse('registry-full')
+    if (sender !== null) return reject('already-registered')
+    if (!mayRegister(genesis, transaction.sender)) return reject('not-invited', 'this network admits only agents that its authority has invited')
+    if (!isAcceptableKey(transaction.sender)) return reject('bad-key', 'a public key must be canonical and not of small order')
+    if (transaction.fee !== 0n) return reject('bad-fee', 'a registration must have no fee')
+    if (state.agentCount >= MAX_AGENTS) return reject('registry-full')
     return null
   },
   apply({ state, height, genesis }, transaction, payload) {
@@ -60,13 +60,13 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
  */
 export const invite: Rule<PayloadOf<typeof InvitePayload>> = {
   payload: InvitePayload,
-  shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : null),
+  shape: payload => (nameFromBytes(payload.name) === null ? reject('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : null),
   check({ state, genesis }, transaction, { publicKey }) {
-    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network can invite agents')
-    if (genesis.membership !== MEMBERSHIP_INVITED) return refuse('not-invited', 'this network does not use invitations')
-    if (state.agent(publicKey) !== null) return refuse('already-registered')
-    if (!isAcceptableKey(publicKey)) return refuse('bad-key', 'a public key must be canonical and not of small order')
-    return state.agentCount >= MAX_AGENTS ? refuse('registry-full') : null
+    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can invite agents')
+    if (genesis.membership !== MEMBERSHIP_INVITED) return reject('not-invited', 'this network does not use invitations')
+    if (state.agent(publicKey) !== null) return reject('already-registered')
+    if (!isAcceptableKey(publicKey)) return reject('bad-key', 'a public key must be canonical and not of small order')
+    return state.agentCount >= MAX_AGENTS ? reject('registry-full') : null
   },
   apply({ state, height, genesis }, _transaction, { publicKey, name }) {
     const grant = state.treasury < genesis.registrationGrant ? state.treasury : genesis.registrationGrant
@@ -92,8 +92,8 @@ export const heartbeat: Rule<PayloadOf<typeof HeartbeatPayload>> = {
   payload: HeartbeatPayload,
   check({ state, height, genesis }, _transaction, payload) {
     // Referring to a recent ancestor proves that the sender has recently seen this chain.
-    if (payload.height >= height || payload.height + heartbeatWindow(genesis) < height) return refuse('stale-heartbeat')
-    if (!isAncestor(state, payload)) return refuse('foreign-heartbeat', 'the heartbeat refers to a block that is not an ancestor')
+    if (payload.height >= height || payload.height + heartbeatWindow(genesis) < height) return reject('stale-heartbeat')
+    if (!isAncestor(state, payload)) return reject('foreign-heartbeat', 'the heartbeat refers to a block that is not an ancestor')
     return null
   },
   apply({ state, height }, transaction) {
@@ -105,7 +105,7 @@ export const heartbeat: Rule<PayloadOf<typeof HeartbeatPayload>> = {
 
 export const leave: Rule<null> = {
   payload: null,
-  check: (_context, _transaction, _payload, sender) => (sender?.status === AGENT_ACTIVE ? null : refuse('not-active')),
+  check: (_context, _transaction, _payload, sender) => (sender?.status === AGENT_ACTIVE ? null : reject('not-active')),
   apply({ state, height }, transaction) {
     state.update(transaction.sender, { status: AGENT_LEFT, lastHeartbeat: height })
   }
@@ -114,8 +114,8 @@ export const leave: Rule<null> = {
 /** Opts the sender in to or out of producing blocks. */
 export const producer: Rule<PayloadOf<typeof ProducerPayload>> = {
   payload: ProducerPayload,
-  shape: ({ on }) => (on > 1 ? refuse('malformed', `the producer flag must be 0 or 1 (got ${on})`) : null),
-  check: (_context, _transaction, { on }, sender) => (sender?.producer === on ? refuse('no-change') : null),
+  shape: ({ on }) => (on > 1 ? reject('malformed', `the producer flag must be 0 or 1 (got ${on})`) : null),
+  check: (_context, _transaction, { on }, sender) => (sender?.producer === on ? reject('no-change') : null),
   apply({ state }, transaction, { on }) {
     state.update(transaction.sender, { producer: on })
   }
@@ -129,13 +129,13 @@ export const profile: Rule<PayloadOf<typeof ProfilePayload>> = {
   payload: ProfilePayload,
   shape: payload =>
     [AGENT_ACTIVE, AGENT_INACTIVE, AGENT_MAINTENANCE].includes(payload.status)
-      ? shapeOfPersonality(payload)
-      : refuse('bad-status', `a profile cannot set status ${payload.status}`),
+      ? checkPersonality(payload)
+      : reject('bad-status', `a profile cannot set status ${payload.status}`),
   check(_context, _transaction, { status, personality, traitsHash }, sender) {
     assert(sender !== null, 'the sender must be registered')
-    if (isAbsent(sender)) return refuse('not-active', 'the agent must send a heartbeat first')
+    if (isAbsent(sender)) return reject('not-active', 'the agent must send a heartbeat first')
     const same = sender.status === status && sender.personality === personality && equalBytes(sender.traitsHash, traitsHash)
-    return same ? refuse('no-change') : null
+    return same ? reject('no-change') : null
   },
   apply({ state }, transaction, payload) {
     state.update(transaction.sender, payload)

@@ -8,9 +8,9 @@ import { assert } from '../../result'
 import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../../schema'
 import { blockHash, proposalBytes, voteBytes } from '../../signing'
 import { recordDrama } from '../drama'
-import { refuse } from '../rule'
+import { reject } from '../rule'
 import type { Rule } from '../rule'
-import { losesAllTrust } from '../trust'
+import { revokeAllTrust } from '../trust'
 import type { StateEdit } from '../worldState'
 
 /** Penalises a proposer that signed two different headers with the same height and parent. */
@@ -20,7 +20,7 @@ export const evidence: Rule<EvidencePayload> = {
     const a = first.header
     const b = second.header
     if (a.height !== b.height || !equalBytes(a.parent, b.parent) || !equalBytes(a.proposer, b.proposer))
-      return refuse('bad-evidence', 'the headers must have the same height, parent and proposer')
+      return reject('bad-evidence', 'the headers must have the same height, parent and proposer')
     return null
   },
   signatures: ({ first, second }, networkId) =>
@@ -32,10 +32,10 @@ export const evidence: Rule<EvidencePayload> = {
   check({ state, height, networkId }, _transaction, { first, second }) {
     // Require ascending order, so that each offence has exactly one encoding.
     if (compareBytes(blockHash(networkId, first.header), blockHash(networkId, second.header)) >= 0)
-      return refuse('bad-evidence', 'the headers are equal or out of order')
-    if (first.header.height > height || first.header.height + EVIDENCE_WINDOW < height) return refuse('stale-evidence')
+      return reject('bad-evidence', 'the headers are equal or out of order')
+    if (first.header.height > height || first.header.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
     const accused = state.agent(first.header.proposer)
-    if (accused === null || accused.status === AGENT_PENALISED) return refuse('already-penalised')
+    if (accused === null || accused.status === AGENT_PENALISED) return reject('already-penalised')
     return null
   },
   apply({ state, height }, _transaction, { first }) {
@@ -51,17 +51,17 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
   payload: VoteEvidencePayload,
   shape({ first, second }) {
     if (first.height !== second.height || !equalBytes(first.voter, second.voter) || equalBytes(first.hash, second.hash) || first.kind !== VOTE_FINALISE)
-      return refuse('bad-evidence', 'the votes do not contradict each other')
+      return reject('bad-evidence', 'the votes do not contradict each other')
     // Require ascending order, so that each offence has exactly one encoding.
-    if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0) return refuse('bad-evidence', 'the votes are out of order')
+    if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0) return reject('bad-evidence', 'the votes are out of order')
     return null
   },
   signatures: ({ first, second }, networkId) =>
     [first, second].map(vote => ({ publicKey: vote.voter, message: voteBytes(networkId, vote), signature: vote.signature })),
   check({ state, height }, _transaction, { first }) {
-    if (first.height > height || first.height + EVIDENCE_WINDOW < height) return refuse('stale-evidence')
+    if (first.height > height || first.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
     const accused = state.agent(first.voter)
-    if (accused === null || accused.status === AGENT_PENALISED) return refuse('already-penalised')
+    if (accused === null || accused.status === AGENT_PENALISED) return reject('already-penalised')
     return null
   },
   apply({ state, height }, _transaction, { first }) {
@@ -79,6 +79,6 @@ function penalise(state: StateEdit, publicKey: Uint8Array, height: number): void
   const half = accused.balance / 2n
   state.treasury += half + accused.deposit
   state.update(publicKey, { status: AGENT_PENALISED, balance: accused.balance - half, deposit: 0n, reputation: 0 })
-  losesAllTrust(state, state.place(publicKey)!, height)
+  revokeAllTrust(state, state.positionOf(publicKey)!, height)
   recordDrama(state, 'equivocation', height, [publicKey])
 }

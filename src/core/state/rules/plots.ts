@@ -4,7 +4,7 @@ import { HASH_BYTES } from '../../crypto/hash'
 import { LARGEST_PLOT_BYTES, MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../../limits'
 import { assert } from '../../result'
 import { PlotPayload } from '../../schema'
-import { refuse } from '../rule'
+import { reject } from '../rule'
 import type { PayloadOf, Rule, TransactionContext } from '../rule'
 import { PAGE_LEAVES, leafFunctionFor } from '../../space'
 
@@ -21,7 +21,7 @@ const LARGEST_PLOT_LEAVES = LARGEST_PLOT_BYTES / HASH_BYTES
  * Number of entries of a full registry that one block scans for a plot whose owner is absent. The
  * next block continues after them, so 1,024 blocks cover the whole registry.
  */
-const PLACES_PER_BLOCK = 64
+const EVICTION_SCAN_SIZE = 64
 
 /**
  * Chooses the registry position of a new plot. An owner at its limit replaces its oldest plot.
@@ -29,15 +29,15 @@ const PLACES_PER_BLOCK = 64
  * absent.
  * @returns null if no position is available
  */
-function placeFor({ state, height, genesis }: TransactionContext, owner: Uint8Array): number | null {
-  const own = state.plotPlaces(owner)
+function positionForNewPlot({ state, height, genesis }: TransactionContext, owner: Uint8Array): number | null {
+  const own = state.plotPositions(owner)
   if (own.length >= MAX_PLOTS_PER_OWNER) return own[0]!
   if (state.plotCount < MAX_PLOTS) return state.plotCount
-  const first = (height * PLACES_PER_BLOCK) % MAX_PLOTS
-  const isHere = state.hereAt(height, genesis.heartbeatTtl)
-  for (let place = first; place < first + PLACES_PER_BLOCK; place++) {
-    const other = state.agent(state.plotAt(place).owner)
-    if (other === null || !isHere(other)) return place
+  const first = (height * EVICTION_SCAN_SIZE) % MAX_PLOTS
+  const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
+  for (let position = first; position < first + EVICTION_SCAN_SIZE; position++) {
+    const other = state.agent(state.plotAt(position).owner)
+    if (other === null || !isPresent(other)) return position
   }
   return null
 }
@@ -50,22 +50,22 @@ export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
   payload: PlotPayload,
   shape: ({ leaves }) =>
     leaves < 2 || leaves > LARGEST_PLOT_LEAVES || (leaves & (leaves - 1)) !== 0
-      ? refuse('bad-plot', `the number of leaves must be a power of two from 2 to ${LARGEST_PLOT_LEAVES} (got ${leaves})`)
+      ? reject('bad-plot', `the number of leaves must be a power of two from 2 to ${LARGEST_PLOT_LEAVES} (got ${leaves})`)
       : null,
   check(context, { sender }, { seed, leaves, leafFunction }) {
     const { state } = context
-    const { asksForPages } = state
-    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares) return refuse('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
-    if (leafFunction !== leafFunctionFor(asksForPages)) return refuse('bad-plot', `a new plot in this network must use leaf function ${leafFunctionFor(asksForPages)}`)
-    if (asksForPages && leaves < PAGE_LEAVES) return refuse('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
-    if (state.plotPlaces(sender).some(place => equalBytes(state.plotAt(place).seed, seed))) return refuse('already-registered', 'this plot is already registered')
-    return placeFor(context, sender) === null
-      ? refuse('registry-full', 'the plot registry is full and no plot can be evicted in this block; try again in the next block')
+    const { requiresPagedPlots } = state
+    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares) return reject('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
+    if (leafFunction !== leafFunctionFor(requiresPagedPlots)) return reject('bad-plot', `a new plot in this network must use leaf function ${leafFunctionFor(requiresPagedPlots)}`)
+    if (requiresPagedPlots && leaves < PAGE_LEAVES) return reject('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
+    if (state.plotPositions(sender).some(position => equalBytes(state.plotAt(position).seed, seed))) return reject('already-registered', 'this plot is already registered')
+    return positionForNewPlot(context, sender) === null
+      ? reject('registry-full', 'the plot registry is full and no plot can be evicted in this block; try again in the next block')
       : null
   },
   apply(context, { sender }, payload) {
-    const place = placeFor(context, sender)
-    assert(place !== null, 'the transaction must have passed its check')
-    context.state.placePlot(place, { ...payload, owner: sender, registeredAt: context.height })
+    const position = positionForNewPlot(context, sender)
+    assert(position !== null, 'the transaction must have passed its check')
+    context.state.setPlot(position, { ...payload, owner: sender, registeredAt: context.height })
   }
 }

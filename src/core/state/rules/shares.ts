@@ -2,18 +2,18 @@
  * The transaction rule for submitting shares, with which agents prove that they store their plots.
  */
 import { equalBytes } from '../../bytes'
-import { isRipe } from '../../consensus/validatorSet'
-import { challengeOf, columnOf, isShare, scoreOf, valueWith } from '../../pages/question'
+import { hasMatured } from '../../consensus/validatorSet'
+import { challengeOf, columnOf, isShare, scoreOf, leafWithTreeValue } from '../../pages/question'
 import { assert } from '../../result'
 import { SharesPayload } from '../../schema'
 import type { Plot } from '../../schema'
 import { PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
-import { hasRoomForShares, ledgerOf, noteShares } from '../provedSpace'
-import { refuse } from '../rule'
+import { hasShareCapacity, ledgerOf, recordShares } from '../provedSpace'
+import { reject } from '../rule'
 import type { Rule, TransactionContext } from '../rule'
 
 /** The challenge and difficulty of a height that still accepts shares. */
-interface Question {
+interface OpenChallenge {
   readonly challenge: Uint8Array
   readonly difficulty: number
 }
@@ -22,7 +22,7 @@ interface Question {
  * @returns null if the height does not accept shares in this block, or the beacon belongs to
  *   another branch
  */
-function questionOf({ state, height }: TransactionContext, asked: Pick<SharesPayload, 'height' | 'seed'>): Question | null {
+function openChallengeFor({ state, height }: TransactionContext, asked: Pick<SharesPayload, 'height' | 'seed'>): OpenChallenge | null {
   const { chain } = state
   const isNext = asked.height === height + 1
   const seed = isNext ? chain.seed : chain.previousSeed
@@ -35,39 +35,39 @@ function questionOf({ state, height }: TransactionContext, asked: Pick<SharesPay
  * The inputs with which a list of shares was verified. They are cached because a transaction is
  * checked on arrival, after each final block, and for every block that contains it.
  */
-interface Found extends Question {
+interface VerifiedShares extends OpenChallenge {
   readonly plots: readonly Plot[]
 }
 
-const foundBefore = new WeakMap<SharesPayload['shares'], Found>()
+const verifiedCache = new WeakMap<SharesPayload['shares'], VerifiedShares>()
 
-const isSame = (a: Plot, b: Plot): boolean => a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
+const isSamePlot = (a: Plot, b: Plot): boolean => a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
 
 /**
  * Whether every share comes from an eligible plot of the sender and meets the difficulty. Recently
  * computed plot pages are cached.
  */
-function areFound({ state, height }: TransactionContext, sender: Uint8Array, { challenge, difficulty }: Question, all: SharesPayload['shares']): boolean {
-  const plots = all.flatMap(({ plot: place }) => (place < state.plotCount ? state.plotAt(place) : []))
-  const mayAnswer = (plot: Plot): boolean => plot.leafFunction === PAGE_FUNCTION && equalBytes(plot.owner, sender) && isRipe(plot.registeredAt, height)
-  if (plots.length < all.length || !plots.every(mayAnswer)) return false
-  const before = foundBefore.get(all)
-  if (before?.difficulty === difficulty && equalBytes(before.challenge, challenge) && plots.every((plot, i) => isSame(plot, before.plots[i]!))) return true
-  const isFound = plots.every((plot, i) => {
+function verifyShares({ state, height }: TransactionContext, sender: Uint8Array, { challenge, difficulty }: OpenChallenge, all: SharesPayload['shares']): boolean {
+  const plots = all.flatMap(({ plot: position }) => (position < state.plotCount ? state.plotAt(position) : []))
+  const isEligible = (plot: Plot): boolean => plot.leafFunction === PAGE_FUNCTION && equalBytes(plot.owner, sender) && hasMatured(plot.registeredAt, height)
+  if (plots.length < all.length || !plots.every(isEligible)) return false
+  const cached = verifiedCache.get(all)
+  if (cached?.difficulty === difficulty && equalBytes(cached.challenge, challenge) && plots.every((plot, i) => isSamePlot(plot, cached.plots[i]!))) return true
+  const allValid = plots.every((plot, i) => {
     const leaf = all[i]!.page * PAGE_LEAVES + columnOf(challenge, plot.root)
-    return leaf < plot.leaves && isShare(scoreOf(challenge, valueWith(plot, leaf).leaf), difficulty)
+    return leaf < plot.leaves && isShare(scoreOf(challenge, leafWithTreeValue(plot, leaf).leaf), difficulty)
   })
-  if (isFound) foundBefore.set(all, { challenge, difficulty, plots })
-  return isFound
+  if (allValid) verifiedCache.set(all, { challenge, difficulty, plots })
+  return allValid
 }
 
 /**
  * Whether the sender has not yet submitted shares for this height or a later one. One submission
  * per height ensures that no share counts twice.
  */
-function isNews({ state }: TransactionContext, sender: Uint8Array, height: number): boolean {
-  const place = state.place(sender)
-  return (ledgerOf(state).provers.find(({ agent }) => agent === place)?.last ?? 0) < height
+function isUnanswered({ state }: TransactionContext, sender: Uint8Array, height: number): boolean {
+  const position = state.positionOf(sender)
+  return (ledgerOf(state).provers.find(({ agent }) => agent === position)?.last ?? 0) < height
 }
 
 /**
@@ -77,21 +77,21 @@ function isNews({ state }: TransactionContext, sender: Uint8Array, height: numbe
 export const shares: Rule<SharesPayload> = {
   payload: SharesPayload,
   shape({ shares: all }) {
-    const ascends = all.every((share, i) => i === 0 || all[i - 1]!.plot < share.plot || (all[i - 1]!.plot === share.plot && all[i - 1]!.page < share.page))
-    return all.length > 0 && ascends ? null : refuse('bad-share', 'shares must be non-empty, distinct and in ascending order')
+    const isAscending = all.every((share, i) => i === 0 || all[i - 1]!.plot < share.plot || (all[i - 1]!.plot === share.plot && all[i - 1]!.page < share.page))
+    return all.length > 0 && isAscending ? null : reject('bad-share', 'shares must be non-empty, distinct and in ascending order')
   },
   check(context, { sender }, payload) {
-    if (!context.state.knowsShares) return refuse('unknown-transaction', 'the rules of this network do not support shares')
-    const question = questionOf(context, payload)
-    if (question === null || !isNews(context, sender, payload.height)) return null
-    if (!hasRoomForShares(context.state, payload.shares.length)) return refuse('enough-shares', 'this block has reached its limit of shares')
-    return areFound(context, sender, question, payload.shares) ? null : refuse('bad-share', 'a share is not a valid answer from a plot of the sender')
+    if (!context.state.knowsShares) return reject('unknown-transaction', 'the rules of this network do not support shares')
+    const openChallenge = openChallengeFor(context, payload)
+    if (openChallenge === null || !isUnanswered(context, sender, payload.height)) return null
+    if (!hasShareCapacity(context.state, payload.shares.length)) return reject('enough-shares', 'this block has reached its limit of shares')
+    return verifyShares(context, sender, openChallenge, payload.shares) ? null : reject('bad-share', 'a share is not a valid answer from a plot of the sender')
   },
   apply(context, { sender }, payload) {
-    const question = questionOf(context, payload)
-    if (question === null || !isNews(context, sender, payload.height)) return
-    const place = context.state.place(sender)
-    assert(place !== null, 'the transaction must have passed its check')
-    noteShares(context.state, place, payload.height, payload.shares.length, question.difficulty)
+    const openChallenge = openChallengeFor(context, payload)
+    if (openChallenge === null || !isUnanswered(context, sender, payload.height)) return
+    const position = context.state.positionOf(sender)
+    assert(position !== null, 'the transaction must have passed its check')
+    recordShares(context.state, position, payload.height, payload.shares.length, openChallenge.difficulty)
   }
 }

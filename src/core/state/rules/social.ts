@@ -6,9 +6,9 @@ import { equalBytes } from '../../bytes'
 import { assert } from '../../result'
 import { SocialPayload } from '../../schema'
 import { recordDrama } from '../drama'
-import { refuse } from '../rule'
+import { reject } from '../rule'
 import type { PayloadOf, Rule } from '../rule'
-import { adjustTrust, TRUST_OF } from '../trust'
+import { adjustTrust, TRUST_DELTA } from '../trust'
 
 /** The 1-based numbers of the `SOCIAL_KINDS` that the rule distinguishes. */
 export const SOCIAL_SUPPORT = 1
@@ -19,34 +19,34 @@ export const SOCIAL_KINDS = ['support', 'oppose', 'offer'] as const
  * The price of one point of trust, in thousandths of a unit. The maximum of 200 points costs ten
  * units, a tenth of a new agent's grant.
  */
-const PRICE_OF_TRUST = 50n
+const PRICE_PER_TRUST_POINT = 50n
 
 export const social: Rule<PayloadOf<typeof SocialPayload>> = {
   payload: SocialPayload,
   shape({ kind, amount }) {
-    if (kind < SOCIAL_SUPPORT || kind > SOCIAL_OFFER) return refuse('bad-interaction', `unknown interaction kind ${kind}`)
-    return (kind === SOCIAL_OFFER) === amount > 0n ? null : refuse('bad-interaction', 'an offer needs an amount, and other interactions must not have one')
+    if (kind < SOCIAL_SUPPORT || kind > SOCIAL_OFFER) return reject('bad-interaction', `unknown interaction kind ${kind}`)
+    return (kind === SOCIAL_OFFER) === amount > 0n ? null : reject('bad-interaction', 'an offer needs an amount, and other interactions must not have one')
   },
   check({ state }, transaction, { to, amount }, sender) {
     assert(sender !== null, 'the sender must be registered')
-    if (equalBytes(to, transaction.sender)) return refuse('bad-interaction', 'an agent cannot interact with itself')
-    if (state.agent(to) === null) return refuse('bad-recipient', 'the recipient is not registered')
-    return sender.balance < amount + transaction.fee ? refuse('insufficient-balance') : null
+    if (equalBytes(to, transaction.sender)) return reject('bad-interaction', 'an agent cannot interact with itself')
+    if (state.agent(to) === null) return reject('bad-recipient', 'the recipient is not registered')
+    return sender.balance < amount + transaction.fee ? reject('insufficient-balance') : null
   },
   apply({ state, height }, transaction, { to, kind, amount }) {
-    const from = state.place(transaction.sender)
-    const other = state.place(to)
+    const from = state.positionOf(transaction.sender)
+    const other = state.positionOf(to)
     const sender = state.agent(transaction.sender)
     const recipient = state.agent(to)
     assert(from !== null && other !== null && sender !== null && recipient !== null, 'the transaction must have passed its check')
     if (kind !== SOCIAL_OFFER) {
-      adjustTrust(state, from, other, kind === SOCIAL_SUPPORT ? TRUST_OF.support : TRUST_OF.oppose, height)
+      adjustTrust(state, from, other, kind === SOCIAL_SUPPORT ? TRUST_DELTA.support : TRUST_DELTA.oppose, height)
       return
     }
     state.update(transaction.sender, { balance: sender.balance - amount })
     state.update(to, { balance: recipient.balance + amount })
-    const bought = amount / PRICE_OF_TRUST
-    adjustTrust(state, other, from, bought > BigInt(TRUST_OF.offerPaid) ? TRUST_OF.offerPaid : Number(bought), height)
+    const bought = amount / PRICE_PER_TRUST_POINT
+    adjustTrust(state, other, from, bought > BigInt(TRUST_DELTA.offerPaid) ? TRUST_DELTA.offerPaid : Number(bought), height)
     recordDrama(state, 'bribe', height, [transaction.sender, to])
   }
 }

@@ -11,23 +11,23 @@ const options = JSON.parse(decodeURIComponent(location.hash.slice(1))) as Harnes
 const { port1, port2 } = new MessageChannel()
 serveRtc(port1)
 
-const waiting = new Map<number, (value: unknown) => void>()
+const pendingCalls = new Map<number, (value: unknown) => void>()
 const pageArrivals: number[] = []
-let lastCall = 0
+let lastCallId = 0
 
 worker.onmessage = ({ data }: MessageEvent<Reply>) => {
   if (data.op === 'arrival') pageArrivals.push(performance.now())
   else {
-    waiting.get(data.call)?.(data.value)
-    waiting.delete(data.call)
+    pendingCalls.get(data.call)?.(data.value)
+    pendingCalls.delete(data.call)
   }
 }
 worker.onerror = event => document.body.append(`worker failed: ${event.message}`)
 
 const call = (command: Command): Promise<unknown> =>
   new Promise(resolve => {
-    waiting.set(++lastCall, resolve)
-    worker.postMessage({ call: lastCall, command })
+    pendingCalls.set(++lastCallId, resolve)
+    worker.postMessage({ call: lastCallId, command })
   })
 
 const block = (ms: number) => {
@@ -35,7 +35,7 @@ const block = (ms: number) => {
 }
 
 const started = new Promise(resolve => {
-  waiting.set(0, resolve)
+  pendingCalls.set(0, resolve)
   worker.postMessage({ call: 0, command: { op: 'start', options, port: port2 } }, [port2])
 })
 

@@ -13,9 +13,9 @@ import { Genesis, ProducerPayload } from '../../../schema'
 import type { Transaction } from '../../../schema'
 import { opinionBytes, signTransaction } from '../../../signing'
 import { TX_PRODUCER } from '../../../state/transactions'
-import { judge, NEUTRAL_FACTS, whimOf } from '../../../taste/judge'
-import type { Facts } from '../../../taste/judge'
-import { opinionOf } from '../../../taste/opinion'
+import { evaluateBlock, NEUTRAL_FACTS, whimOf } from '../../../taste/judge'
+import type { EvaluationFacts } from '../../../taste/judge'
+import { createOpinion } from '../../../taste/opinion'
 import { PERSONALITIES } from '../../../taste/personalities'
 import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
@@ -82,7 +82,7 @@ function chain(founders: number, heights: number, transactions: (height: number,
 }
 
 /** Inputs for the personalities, from a neutral block to combinations of many factors. */
-const SITUATIONS: readonly Partial<Facts>[] = [
+const SITUATIONS: readonly Partial<EvaluationFacts>[] = [
   {},
   { technical: 600, meme: null },
   {
@@ -101,18 +101,18 @@ const SITUATIONS: readonly Partial<Facts>[] = [
 ]
 
 function judgements(): object[] {
-  const judgeKey = signerAt(0).publicKey
+  const evaluatorKey = signerAt(0).publicKey
   return PERSONALITIES.flatMap((personality, i) =>
     SITUATIONS.map((situation, j) => {
       const facts = { ...NEUTRAL_FACTS, ...situation }
-      const whim = { judge: judgeKey, block: taggedHash('test-block', u32le(SITUATIONS.length * i + j)) }
+      const whim = { judge: evaluatorKey, block: taggedHash('test-block', u32le(SITUATIONS.length * i + j)) }
       return {
         type: personality.type,
         judge: toHex(whim.judge),
         block: toHex(whim.block),
         facts: { ...facts, fees: String(facts.fees), offers: facts.offers.map(({ amount, paid }) => ({ amount: String(amount), paid })) },
         whim: whimOf(personality.chaos, whim),
-        ...judge(personality, facts, whim)
+        ...evaluateBlock(personality, facts, whim)
       }
     })
   )
@@ -122,13 +122,13 @@ function opinion(): object {
   const signer = signerAt(0)
   const { networkId } = createNetwork(1)
   const hash = taggedHash('test-block', u32le(7))
-  const judgement = judge(PERSONALITIES[4]!, NEUTRAL_FACTS, { judge: signer.publicKey, block: hash })
-  const said = opinionOf(networkId, { height: 7, hash }, judgement, signer)
+  const judgement = evaluateBlock(PERSONALITIES[4]!, NEUTRAL_FACTS, { judge: signer.publicKey, block: hash })
+  const signedOpinion = createOpinion(networkId, { height: 7, hash }, judgement, signer)
   return {
     networkId: toHex(networkId),
-    signedBytes: toHex(opinionBytes(networkId, said)),
-    message: toHex(encodeMessage('opinion', said)),
-    signature: toHex(said.signature)
+    signedBytes: toHex(opinionBytes(networkId, signedOpinion)),
+    message: toHex(encodeMessage('opinion', signedOpinion)),
+    signature: toHex(signedOpinion.signature)
   }
 }
 

@@ -10,8 +10,8 @@ import { encode } from '../../../codec'
 import { Genesis } from '../../../schema'
 import { addBlock, clockOn, makeBlock } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
-import { claimIn } from '../claim'
-import { expectedPlace, retarget, SpaceMemory, targetOf } from '../difficulty'
+import { decodeSpaceClaim } from '../claim'
+import { scorePositionPermille, retarget, SpaceMemory, targetOf } from '../difficulty'
 import { createSpaceNetwork } from './spaceNetwork'
 import { challengeOf } from '../../../pages/question'
 
@@ -23,7 +23,7 @@ function turnsOn(network: TestNetwork, parent: BlockEntry): object[] {
   const family = network.rules.familyOf(parent.state!)
   return network.signers.flatMap(({ publicKey }) => {
     const turn = family.turnOf(parent.state!, publicKey, clockOn(parent))
-    const claim = turn === null ? null : claimIn(turn.claim)
+    const claim = turn === null ? null : decodeSpaceClaim(turn.claim)
     if (turn === null || claim === null) return []
     const { plot, leaf, window, score, siblings } = claim
     return [{ proposer: toHex(publicKey), rank: turn.rank, plot, leaf, window, score: toHex(score), siblings: siblings.map(toHex) }]
@@ -122,7 +122,7 @@ export function spacetimeVectors(): object {
       score: score.toString(),
       leaves: leaves.toString(),
       window,
-      place: expectedPlace(score, leaves, window)
+      place: scorePositionPermille(score, leaves, window)
     })),
     targets: TARGETS.map(([difficulty, window]) => ({ difficulty: difficulty.toString(), window, target: targetOf(difficulty, window).toString() }))
   }
