@@ -26,7 +26,7 @@ const CORE_FOR_ADAPTERS = ['^src/core/bytes[.]ts$', '^src/core/crypto/generation
  * Store logic shared by all backends, including the vote guard (R6). The adapters supply the
  * database transactions.
  */
-const STORE = '^src/node/store/'
+const STORE = '^src/node/storage/store/'
 /** Each schema is both a value and a type, so it counts as "core types" in the import rules. */
 const SCHEMA = '^src/core/schema[.]ts$'
 /**
@@ -51,9 +51,9 @@ const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /**
  * The entry points that start the simulator: its worker and the dispatcher behind `quorumble sim`.
  */
-const SIM_STARTERS = '^(workers/sim[.]worker|headless/command)[.]ts$'
+const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/command)[.]ts$'
 /** Adapters that depend on Node.js. */
-const HEADLESS = '^src/platform/(headless/|crypto/nodeFast[.]ts$)'
+const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 
@@ -134,7 +134,7 @@ module.exports = {
           '^src/node/',
           LAB,
           '^src/platform/crypto/nodeFast[.]ts$',
-          '^src/platform/headless/fileLines[.]ts$',
+          '^src/platform/server/fileLines[.]ts$',
           '^src/platform/sandbox/quickjs[.]ts$'
         ],
         node: true
@@ -143,9 +143,9 @@ module.exports = {
     ...layer(
       'platform-browser',
       'Browser adapters may import only the ports, store logic, core types, libp2p, idb and the script interpreter.',
-      { path: '^src/platform/', pathNot: [HEADLESS, '^src/platform/contract/', '/testing/'] },
+      { path: '^src/platform/', pathNot: [SERVER_ADAPTERS, '^src/platform/contract/', '/testing/'] },
       {
-        to: ['^src/platform/(?!headless/|contract/)', PORTS, STORE, SCRIPT_VIEW, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...SANDBOX_LIBRARIES, ...npm('idb/')],
+        to: ['^src/platform/(?!server/|contract/)', PORTS, STORE, SCRIPT_VIEW, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...SANDBOX_LIBRARIES, ...npm('idb/')],
         types: ['^src/core/']
       }
     ),
@@ -153,12 +153,12 @@ module.exports = {
       'tab',
       'src/tab connects a node to the browser adapters. It may not import the page, the simulator or server code.',
       { path: '^src/tab/' },
-      { to: ['^src/tab/', '^src/node/', '^src/core/', '^src/agent/', '^src/bridge/', '^src/platform/(?!headless/|contract/)', ...npm('comlink/')] }
+      { to: ['^src/tab/', '^src/node/', '^src/core/', '^src/agent/', '^src/bridge/', '^src/platform/(?!server/|contract/)', ...npm('comlink/')] }
     ),
     ...layer(
-      'platform-headless',
+      'platform-server',
       'Server adapters may import only the ports, store logic, core types, libp2p, the embedded database and Node.js modules.',
-      { path: HEADLESS },
+      { path: SERVER_ADAPTERS },
       {
         to: ['^src/platform/(?!browser/|contract/)', PORTS, STORE, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...npm('classic-level/', 'prom-client/', 'ws/')],
         types: ['^src/core/'],
@@ -201,7 +201,7 @@ module.exports = {
       severity: 'error',
       comment: 'The fast signer leaks its key through timing, so no real node may reach it, even indirectly.',
       from: {
-        path: '^(src/(core|agent|node|platform|tab|bridge|app)|workers|headless)/',
+        path: '^(src/(core|agent|node|platform|tab|bridge|app)|workers|server)/',
         pathNot: [TESTS, '/testing/', '^src/platform/contract/', SIM_STARTERS, INSECURE_SIGNER]
       },
       to: { path: INSECURE_SIGNER, reachable: true }
@@ -218,21 +218,21 @@ module.exports = {
       severity: 'error',
       comment: 'Workers and the server are entry points, so other code must not import them.',
       from: { path: '^(src|e2e|bench)/' },
-      to: { path: '^(workers|headless)/', dependencyTypesNot: ['type-only'] }
+      to: { path: '^(workers|server)/', dependencyTypesNot: ['type-only'] }
     },
     {
       name: 'no-server-code-in-browser',
       severity: 'error',
       comment: 'Code that runs in a browser tab must not import code that needs Node.js.',
       from: { path: '^(workers|src/tab|src/app|src/bridge|src/platform/browser)/' },
-      to: { path: [HEADLESS, '^headless/'] }
+      to: { path: [SERVER_ADAPTERS, '^server/'] }
     },
     {
       name: 'no-source-import-in-e2e',
       severity: 'error',
       comment: 'End-to-end tests use the product as a user does, so they must not import its source.',
       from: { path: '^e2e/' },
-      to: { path: '^(src|workers|headless|bench)/' }
+      to: { path: '^(src|workers|server|bench)/' }
     },
     {
       name: 'no-cycles',

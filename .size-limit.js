@@ -4,8 +4,8 @@
  * growth. Raise a budget, with a reason, rather than contort the code to fit it.
  */
 import { join } from 'node:path'
-import { readBundle } from './scripts/lib/bundle.mjs'
-import { ensurePageBuilt } from './scripts/lib/page.mjs'
+import { readBundle } from './scripts/build/bundleFiles.mjs'
+import { ensurePageBuilt } from './scripts/build/buildPage.mjs'
 
 ensurePageBuilt('npm run check')
 const { firstScreen, firstPeer, screens, sandbox } = readBundle('dist')

@@ -15,15 +15,15 @@ const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/
  * Files exempt from the purity rules: tests, the simulator's command-line entry points (which
  * measure wall time and print), and the shim that sets the global that the codec library needs.
  */
-const PURITY_EXCEPTIONS = ['**/*.test.ts', 'src/sim/cli.ts', 'src/sim/fuzz.ts', 'src/core/bufferShim.ts']
+const PURITY_EXCEPTIONS = ['**/*.test.ts', 'src/sim/cli/main.ts', 'src/sim/cli/fuzz.ts', 'src/core/encoding/bufferShim.ts']
 const COMMAND_LINE = [
   'docs/examples/**',
   'scripts/**',
   'model/**',
   'bench/**/*.ts',
-  'headless/**',
-  'src/sim/cli.ts',
-  'src/sim/fuzz.ts',
+  'server/**',
+  'src/sim/cli/main.ts',
+  'src/sim/cli/fuzz.ts',
   'e2e/**/*.ts',
   '*.js',
   '*.cjs',
@@ -106,7 +106,7 @@ export default {
   categories: { correctness: 'off' },
   env: { builtin: true },
   options: { reportUnusedDisableDirectives: 'error' },
-  jsPlugins: [fileURLToPath(new URL('scripts/synchronous.mjs', import.meta.url))],
+  jsPlugins: [fileURLToPath(new URL('scripts/test/synchronousLintRule.mjs', import.meta.url))],
   ignorePatterns: ['dist', 'program', '.cache', '.svelte-check', 'data', 'coverage', 'test-results', 'vectors', 'public', '**/*.svelte'],
   rules: {
     ...recommended,
@@ -162,7 +162,7 @@ export default {
     {
       // The core is synchronous (`handle(input) → effects`). Only the runtime in src/node, which
       // performs the effects, may await.
-      files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/nodeCore.ts'],
+      files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/full/nodeCore.ts'],
       // The verifier may await WebCrypto, because ingress calls it before a message reaches the
       // core (see "Admission" in docs/PROTOCOL.md).
       excludeFiles: [...PURITY_EXCEPTIONS, 'src/core/crypto/verifier.ts'],

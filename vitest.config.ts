@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { scaledTimeout } from './scripts/lib/pace.mjs'
+import { scaledTimeout } from './scripts/test/timeouts.mjs'
 
 /** Leaves ample time for a property test with 10,000 cases, but still ends a test that hangs. */
 const TEST_TIMEOUT_MS = 30_000
@@ -28,7 +28,7 @@ export default defineConfig({
     // CI has two cores; a third process would only make timings worse.
     maxWorkers: 2,
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
-    setupFiles: ['scripts/lib/fixedSeed.mjs'],
+    setupFiles: ['scripts/test/fixedSeed.mjs'],
     tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
     retry: 0,
     allowOnly: false,
@@ -42,7 +42,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'platform',
-          include: ['src/**/*.test.ts', 'headless/**/*.test.ts', 'workers/**/*.test.ts'],
+          include: ['src/**/*.test.ts', 'server/**/*.test.ts', 'workers/**/*.test.ts'],
           exclude: [...SHARED_PROCESS_TESTS, '**/node_modules/**'],
           testTimeout: scaledTimeout(TEST_TIMEOUT_MS)
         }

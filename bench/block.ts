@@ -8,25 +8,25 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BlockTree, rootEntry } from '../src/core/chain/blockTree'
 import type { BlockEntry } from '../src/core/chain/blockTree'
-import { encode } from '../src/core/codec'
+import { encode } from '../src/core/encoding/codec'
 import { createComputeThread } from '../src/core/crypto/computeThread'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createAsyncVerifier, createOffloadingVerifier } from '../src/core/crypto/verifier'
 import type { AsyncFastVerifier, AsyncVerifier } from '../src/core/crypto/verifier'
 import { Genesis } from '../src/core/schema'
-import { blockHash } from '../src/core/signing'
-import { inspectTransaction } from '../src/core/state/transactions'
+import { blockHash } from '../src/core/crypto/signing'
+import { inspectTransaction } from '../src/core/transactions/dispatcher'
 import { WorldState } from '../src/core/state/worldState'
 import { compose, createNetwork, makeBlock } from '../src/core/testing/network'
 import type { TestNetwork } from '../src/core/testing/network'
-import { encodeMessage } from '../src/core/wire'
-import { storedBlock } from '../src/node/peers/answers'
-import { ANY_MEMBER, Ingress, isRejection } from '../src/node/peers/ingress'
+import { encodeMessage } from '../src/core/encoding/wire'
+import { storedBlock } from '../src/node/network/replies'
+import { ANY_MEMBER, Ingress, isRejection } from '../src/node/network/ingress'
 import { EMPTY_BATCH } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
 import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
-import { openLevelStore } from '../src/platform/headless/levelStore'
-import { workerThreadStarter } from '../src/platform/headless/nodeThread'
+import { openLevelStore } from '../src/platform/server/levelStore'
+import { workerThreadStarter } from '../src/platform/server/workerThread'
 import { timeInterleavedAsync } from './measure'
 import { formatDuration, formatRatio } from './report'
 import type { Report, Row } from './report'
@@ -120,7 +120,7 @@ export async function block(): Promise<Report> {
     warmCache = new VerificationCache()
     await localVerifier(warmCache).verifyAll(current.checks)
   }
-  const computeThread = availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('../headless/computeEntry.mjs', import.meta.url)), true)
+  const computeThread = availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('../server/threads/computeEntry.mjs', import.meta.url)), true)
   const measured = await withStore(
     async store => {
       const importSequentially = async (cache: VerificationCache): Promise<void> => {

@@ -2,7 +2,7 @@
  * Benchmarks encoding and decoding a large block, including the cost of checking that its encoding
  * is canonical.
  */
-import { decode, encode } from '../src/core/codec'
+import { decode, encode } from '../src/core/encoding/codec'
 import { taggedHash } from '../src/core/crypto/hash'
 import { Block } from '../src/core/schema'
 import { compose, createNetwork, makeBlock } from '../src/core/testing/network'

@@ -5,14 +5,14 @@
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { toHex } from '../src/core/bytes'
+import { toHex } from '../src/core/encoding/bytes'
 import { FAMILIES } from '../src/core/families/registry'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { planFaults } from '../src/sim/faultPlan'
-import { MODEL_VRF } from '../src/sim/modelVrf'
-import { FAULT_FREE, STANDARD } from '../src/sim/scenario'
-import type { Scenario } from '../src/sim/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
+import { planFaults } from '../src/sim/faults/faultPlan'
+import { MODEL_VRF } from '../src/sim/engine/modelVrf'
+import { FAULT_FREE, STANDARD } from '../src/sim/engine/scenario'
+import type { Scenario } from '../src/sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 
 const FILE = new URL('../docs/COMPARISON.md', import.meta.url)
 const NODES = 7

@@ -4,9 +4,9 @@
  * finalisation), and the ratio compares the result with that minimum.
  */
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { STANDARD } from '../src/sim/scenario'
-import type { Scenario } from '../src/sim/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
+import { STANDARD } from '../src/sim/engine/scenario'
+import type { Scenario } from '../src/sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 import { median } from './measure'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'

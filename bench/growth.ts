@@ -4,9 +4,9 @@
  */
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { MODEL_VRF } from '../src/sim/modelVrf'
-import { FAULT_FREE, STANDARD } from '../src/sim/scenario'
-import { Simulation } from '../src/sim/simulation'
+import { MODEL_VRF } from '../src/sim/engine/modelVrf'
+import { FAULT_FREE, STANDARD } from '../src/sim/engine/scenario'
+import { Simulation } from '../src/sim/engine/simulation'
 import type { Report } from './report'
 
 const NODES = 10
@@ -40,7 +40,7 @@ export function growth(): Report {
   const runToHeight = (wanted: number): void => {
     while (height() < wanted) simulation.runUntil(simulation.now + INTERVAL_MS * 8)
   }
-  // Odd nodes prune and even nodes keep all blocks (src/sim/simNode.ts).
+  // Odd nodes prune and even nodes keep all blocks (src/sim/engine/simNode.ts).
   const usedBytesOf = (parity: number): number => Math.max(...simulation.nodes.filter(({ index }) => index % 2 === parity).map(({ store }) => store.usedBytes))
   runToHeight(WARM_UP_BLOCKS)
   const [from, started, before] = [height(), simulation.now, [usedBytesOf(0), usedBytesOf(1)] as const]

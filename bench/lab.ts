@@ -8,7 +8,7 @@ import type { LabScript } from '../src/bridge/lab'
 import { PIECE_MS } from '../src/bridge/lab'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { LabRunManager } from '../src/sim/lab/labRuns'
+import { LabRunManager } from '../src/sim/lab/labRunManager'
 import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report } from './report'
 

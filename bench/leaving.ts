@@ -7,9 +7,9 @@
 import { MEMBERSHIP_OPEN } from '../src/core/consensus/validatorSet'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { MODEL_VRF } from '../src/sim/modelVrf'
-import { FAULT_FREE, STANDARD } from '../src/sim/scenario'
-import { Simulation } from '../src/sim/simulation'
+import { MODEL_VRF } from '../src/sim/engine/modelVrf'
+import { FAULT_FREE, STANDARD } from '../src/sim/engine/scenario'
+import { Simulation } from '../src/sim/engine/simulation'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 

@@ -2,7 +2,7 @@
  * Measures the bytes and time that a light client needs to verify the final head, both from genesis
  * and from a trusted checkpoint stored by an earlier run.
  */
-import { encode } from '../src/core/codec'
+import { encode } from '../src/core/encoding/codec'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import { HeaderSync } from '../src/core/light/headerSync'
@@ -12,8 +12,8 @@ import type { TrustedState } from '../src/core/light/stateHeader'
 import { assert } from '../src/core/result'
 import { createLightChain } from '../src/core/testing/lightChain'
 import type { LightChain } from '../src/core/testing/lightChain'
-import { prove } from '../src/core/proof/prove'
-import { StateProof } from '../src/core/proof/schema'
+import { prove } from '../src/core/proofs/prove'
+import { StateProof } from '../src/core/proofs/proofSchema'
 import { signerAt } from '../src/core/testing/network'
 import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
 import { median } from './measure'

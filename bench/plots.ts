@@ -9,12 +9,12 @@ import { MessageChannel, Worker } from 'node:worker_threads'
 import { wrap } from 'comlink'
 import type { Endpoint } from 'comlink'
 import sodium from 'libsodium-wrappers-sumo'
-import { plotPages } from '../src/core/pages/pages'
-import { MemoryFolder } from '../src/node/plots/memoryFolder'
-import { PlotFile } from '../src/node/plots/plotFile'
-import type { LeafScanner, PageGenerator } from '../src/node/plots/plotFile'
-import type { PlotThread } from '../src/node/plots/plotService'
-import { openPlotFolder } from '../src/platform/headless/plotFolder'
+import { plotPages } from '../src/core/plots/pages'
+import { MemoryFolder } from '../src/node/runtime/plots/memoryFolder'
+import { PlotFile } from '../src/node/runtime/plots/plotFile'
+import type { LeafScanner, PageGenerator } from '../src/node/runtime/plots/plotFile'
+import type { PlotThread } from '../src/node/runtime/plots/plotService'
+import { openPlotFolder } from '../src/platform/server/plotFolder'
 import { timeInterleaved, timeInterleavedAsync } from './measure'
 import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
@@ -39,7 +39,7 @@ function scryptWithLibsodium(): void {
 /** Starts a plot worker thread like the server's. */
 function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
-  const worker = new Worker(new URL('../headless/plotEntry.mjs', import.meta.url), { workerData: { folder, port: port2 }, transferList: [port2] })
+  const worker = new Worker(new URL('../server/threads/plotEntry.mjs', import.meta.url), { workerData: { folder, port: port2 }, transferList: [port2] })
   return { thread: wrap<PlotThread>(port1 as unknown as Endpoint), end: () => (port1.close(), void worker.terminate()) }
 }
 

@@ -3,8 +3,8 @@
  * sign and verify every message.
  */
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { STANDARD } from '../src/sim/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
+import { STANDARD } from '../src/sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 import { timeOnce } from './measure'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'

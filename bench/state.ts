@@ -2,14 +2,14 @@
  * Compares executing a block with verifying its signatures, and updating the state root
  * incrementally with recomputing it.
  */
-import { u32le } from '../src/core/bytes'
+import { u32le } from '../src/core/encoding/bytes'
 import { executeBlock } from '../src/core/chain/execute'
 import { taggedHash } from '../src/core/crypto/hash'
 import { nameToBytes } from '../src/core/names'
 import { State } from '../src/core/schema'
-import { newAgent } from '../src/core/state/agents'
+import { newAgent } from '../src/core/state/agentRecord'
 import { linkInKeyOrder } from '../src/core/state/orderedList'
-import { inspectTransaction } from '../src/core/state/transactions'
+import { inspectTransaction } from '../src/core/transactions/dispatcher'
 import { StateIndex, WorldState } from '../src/core/state/worldState'
 import { compose, createNetwork, makeBlock } from '../src/core/testing/network'
 import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'

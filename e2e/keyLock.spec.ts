@@ -4,8 +4,8 @@
  */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { readStoredKey } from './support/disk'
-import { crashTab } from './support/interference'
+import { readStoredKey } from './support/database'
+import { crashTab } from './support/tabFaults'
 import { join, joinTab, status, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { withoutServer } from './support/withoutServer'

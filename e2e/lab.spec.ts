@@ -49,7 +49,7 @@ const digest = async (page: Page): Promise<string> => {
 
 /** Returns the fingerprint that the simulator's command line prints for the same link. */
 async function digestFromCli(query: string): Promise<string> {
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', 'src/sim/cli.ts', '--lab', query])
+  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', 'src/sim/cli/main.ts', '--lab', query])
   return /^four words: (.+)$/m.exec(stdout)![1]!
 }
 

@@ -14,7 +14,7 @@ import { fileURLToPath } from 'node:url'
 import type { Browser, Page } from 'playwright-core'
 import { build, preview, type PreviewServer } from 'vite'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { programFile } from '../scripts/lib/programs.mjs'
+import { programFile } from '../scripts/build/testPrograms.mjs'
 import { INSECURE_HOST, launchBrowser, sharedBrowser } from './support/chromium'
 import { loadFactor, waitFor } from './support/wait'
 

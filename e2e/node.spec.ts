@@ -6,7 +6,7 @@
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { crashTab } from './support/interference'
+import { crashTab } from './support/tabFaults'
 import { hashAt, joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
 import type { NodeStatus } from './support/node'
 import { showTab, hideTab, showScreen } from './support/page'

@@ -5,8 +5,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
-import { copyDatabase, fillQuota, inspectDatabase, freeQuota, restoreDatabase } from './support/disk'
-import { KillHarness } from './support/kills'
+import { copyDatabase, fillQuota, inspectDatabase, freeQuota, restoreDatabase } from './support/database'
+import { KillHarness } from './support/killHarness'
 import { hashAt, joinTab, logOf, status, waitForAgreement, waitForStatus } from './support/node'
 import { showTab, openPage, showScreen } from './support/page'
 import { gpuSpeedup, MIB, plots, waitForPlots } from './support/plots'

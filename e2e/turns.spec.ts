@@ -6,7 +6,7 @@
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
-import { crashTab, freezeWorkers, throttleWorkers } from './support/interference'
+import { crashTab, freezeWorkers, throttleWorkers } from './support/tabFaults'
 import { joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
 import { showTab, hideTab, showScreen } from './support/page'
 import { withReport } from './support/report'

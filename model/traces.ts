@@ -1,7 +1,7 @@
 /**
  * The simulator runs that are checked against the model, and the corruptions that it must reject.
  */
-import type { Scenario } from '../src/sim/scenario'
+import type { Scenario } from '../src/sim/engine/scenario'
 import { defaultRoom, range } from '../src/sim/testing/defaultRoom'
 import { Recorder } from './recorder'
 import type { EventKind, Room, Trace, TraceEvent } from './recorder'

@@ -4,7 +4,7 @@
  */
 import { expose } from 'comlink'
 import { RTC_PORT_MESSAGE } from '../src/bridge/api'
-import { LISTENING } from '../src/bridge/surelyWorker'
+import { LISTENING } from '../src/bridge/retryingWorker'
 import { NodeService } from '../src/tab/nodeService'
 
 // Suppress a harmless uncaught error from libp2p, which the page would mistake for a crash of this

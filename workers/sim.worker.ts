@@ -1,9 +1,9 @@
 /** The worker that runs a tab's simulator. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/surelyWorker'
+import { LISTENING } from '../src/bridge/retryingWorker'
 import { systemClock } from '../src/platform/systemClock'
 import { SimService } from '../src/sim/service/simService'
-import type { SimPlatform } from '../src/sim/simulation'
+import type { SimPlatform } from '../src/sim/engine/simulation'
 import { createTabComputeThread } from '../src/tab/computeThread'
 
 const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, openVerifierThread: () => createTabComputeThread(true) })

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { chromium, type Browser } from 'playwright-core'
-import { findChromium, hasUsableSandbox } from '../../scripts/lib/chromium.mjs'
+import { findChromium, hasUsableSandbox } from '../../scripts/test/chromium.mjs'
 
 /** Enough for a busy two-core machine. A browser that takes longer is not going to start. */
 const LAUNCH_TIMEOUT_MS = 60_000

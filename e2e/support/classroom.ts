@@ -4,7 +4,7 @@
  */
 import { devices } from 'playwright-core'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
-import { scanQrCode } from './camera'
+import { scanQrCode } from './qrScanner'
 import { sharedBrowser } from './chromium'
 import { showTab, hideTab, openPage } from './page'
 import type { TabVisibility } from './page'

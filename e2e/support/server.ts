@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { programFile } from '../../scripts/lib/programs.mjs'
+import { programFile } from '../../scripts/build/testPrograms.mjs'
 import { scaleBlockInterval, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -96,7 +96,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const url = `http://127.0.0.1:${port}`
   const { by = 'server' } = options
   const intervalMs = options.intervalMs === undefined ? null : scaleBlockInterval(options.intervalMs)
-  const child = spawn(process.execPath, [by === 'npm start' ? 'scripts/start.mjs' : await programFile(by), ...(options.args ?? [])], {
+  const child = spawn(process.execPath, [by === 'npm start' ? 'scripts/build/start.mjs' : await programFile(by), ...(options.args ?? [])], {
     cwd: root,
     env: {
       ...process.env,

@@ -2,7 +2,7 @@
  * Suggests allies for an agent, and the terms to offer them, from on-chain data. The functions are
  * pure: the user or the agent's configuration decides whether to act on a suggestion.
  */
-import type { Personality } from '../core/taste/personalities'
+import type { Personality } from '../core/social/personalities'
 
 /**
  * A chaotic agent ignores traits and rates other agents by personality type, in permille. Types

@@ -2,7 +2,7 @@
  * Decides when an agent should automatically register a small plot, in rooms that use proof of
  * space. The functions are pure: the node computes the plot root and submits the transaction.
  */
-import { equalBytes } from '../core/bytes'
+import { equalBytes } from '../core/encoding/bytes'
 import { AGENT_ACTIVE } from '../core/schema'
 import type { AgentRecord, Plot } from '../core/schema'
 

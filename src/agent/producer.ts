@@ -3,7 +3,7 @@
  * configuration and its script's decision for this height. The family assigns the turns, and the
  * chain rules define validity.
  */
-import type { Personality } from '../core/taste/personalities'
+import type { Personality } from '../core/social/personalities'
 import type { ProducerConfig } from './config/config'
 import type { Decision, Ordering } from './script/decision'
 

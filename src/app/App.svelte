@@ -4,36 +4,36 @@
   import { LOAD_FAILURE_EVENT } from '../bridge/client'
   import { webAssemblyProblem } from '../bridge/webAssembly'
   import { t } from './i18n'
-  import { provideApp, type App, type Overlay } from './context'
-  import { updateTitleAndFavicon } from './tabMark'
-  import { onShortcut } from './shortcuts'
-  import { shouldAnnounce } from './logic/feed'
-  import { Announcer } from './state/announcer.svelte'
-  import { PageClock } from './state/pageClock.svelte'
-  import { Router } from './state/router.svelte'
-  import type { Session } from './state/session.svelte'
-  import Dialog from './components/Dialog.svelte'
-  import Nav from './components/Nav.svelte'
-  import SectionTabs from './components/Siblings.svelte'
-  import StatusBar from './components/StatusBar.svelte'
-  import ThemeButton from './components/ThemeButton.svelte'
-  import LiveScreen from './screens/Now.svelte'
-  import LoadFailureNotice from './components/MissingPart.svelte'
-  import { LAZY_COMPONENTS } from './pieces'
-  import { HELP_ICON, SCREEN_LOADERS } from './screenTable'
+  import { provideApp, type App, type Overlay } from './shell/appContext'
+  import { updateTitleAndFavicon } from './shell/titleAndFavicon'
+  import { onShortcut } from './shell/shortcuts'
+  import { shouldAnnounce } from './features/live/feedEvents'
+  import { Announcer } from './shell/announcer.svelte'
+  import { PageClock } from './shell/pageClock.svelte'
+  import { Router } from './shell/router.svelte'
+  import type { Session } from './session/session.svelte'
+  import Dialog from './ui/Dialog.svelte'
+  import Nav from './shell/Nav.svelte'
+  import SectionTabs from './shell/SectionTabs.svelte'
+  import StatusBar from './shell/StatusBar.svelte'
+  import ThemeButton from './shell/ThemeButton.svelte'
+  import LiveScreen from './features/live/LiveScreen.svelte'
+  import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
+  import { LAZY_COMPONENTS } from './shell/lazyComponents'
+  import { HELP_ICON, SCREEN_LOADERS } from './shell/screenTable'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
 
   /** Dialogs that are loaded lazily, when the user first opens them. */
   const DIALOGS = {
-    help: () => import('./components/HelpDialog.svelte'),
-    invite: () => import('./components/InviteDialog.svelte'),
-    family: () => import('./components/FamilyDialog.svelte'),
-    admit: () => import('./components/AdmitDialog.svelte'),
-    reanchor: () => import('./components/ReanchorDialog.svelte'),
-    newRoom: () => import('./components/NewRoomDialog.svelte'),
-    why: () => import('./why/WhyPanel.svelte')
+    help: () => import('./shell/HelpDialog.svelte'),
+    invite: () => import('./features/room/InviteDialog.svelte'),
+    family: () => import('./features/room/FamilyDialog.svelte'),
+    admit: () => import('./features/room/AdmitDialog.svelte'),
+    reanchor: () => import('./features/room/ForceRestartDialog.svelte'),
+    newRoom: () => import('./features/room/NewRoomDialog.svelte'),
+    why: () => import('./features/why/WhyPanel.svelte')
   }
   /** Delay before each prefetch, so that prefetching does not compete with the node's traffic. */
   const PREFETCH_DELAY_MS = 200
@@ -160,17 +160,17 @@
     {#await LAZY_COMPONENTS.returning() then { default: Returning }}<Returning why={divergence} />{/await}
   {/if}
   {#if session.tab.resubmission !== null}
-    {#await import('./components/Resubmission.svelte') then { default: Resubmission }}<Resubmission />{/await}
+    {#await import('./features/room/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
   {#if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
   {#if session.settings.guided}
-    {#await import('./components/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
+    {#await import('./features/agent/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
   {/if}
   <SectionTabs />
   {#if wasmProblem !== null && route.screen !== 'learn'}
-    {#await import('./screens/NoWebAssembly.svelte') then { default: NoWebAssembly }}<NoWebAssembly problem={wasmProblem} />{/await}
+    {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly problem={wasmProblem} />{/await}
   {:else if route.screen === 'now'}
     <LiveScreen />
   {:else if route.screen === 'unknown'}
@@ -193,7 +193,7 @@
     {/await}
   {/if}
   {#if session.live && session.view.status?.role === 'light'}
-    {#await import('./components/LightNote.svelte') then { default: LightNote }}<LightNote />{/await}
+    {#await import('./features/node/LightNodeCard.svelte') then { default: LightNote }}<LightNote />{/await}
   {/if}
 </main>
 

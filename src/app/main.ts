@@ -2,21 +2,21 @@
  * The entry point of the app. It renders the shell first and then starts the simulation, or the
  * node if this browser ran one last time.
  */
-import './font.css'
-import './tokens.css'
-import './base.css'
-import './block.css'
+import './shell/font.css'
+import './shell/tokens.css'
+import './shell/base.css'
+import './shell/blockFrame.css'
 import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
-import { fetchBootstrap } from './bootstrap'
-import { createConsoleApi, type QuorumbleConsole } from './console'
-import { parseRoute } from './routes'
-import { openRtcWire } from './rtcWire'
-import { Session } from './state/session.svelte'
-import { browserStorage } from './state/remembered'
-import { Settings } from './state/settings.svelte'
-import { rulesFromQuery, seedFromQuery } from './state/simulation/simState.svelte'
+import { fetchBootstrap } from './session/bootstrap'
+import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
+import { parseRoute } from './shell/routes'
+import { openRtcWire } from './session/rtcWire'
+import { Session } from './session/session.svelte'
+import { browserStorage } from './session/browserStorage'
+import { Settings } from './session/settings.svelte'
+import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte'
 
 declare global {
   interface Window {
@@ -44,7 +44,7 @@ const session = new Session({
   },
   requestPersistence: 'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
   settings,
-  programs: async () => new (await import('./state/node/agentPrograms')).AgentPrograms(storage),
+  programs: async () => new (await import('./session/node/agentPrograms')).AgentPrograms(storage),
   isSmallDevice: isSmallDevice(),
   seed: seedFromQuery(location.search),
   rules: rulesFromQuery(location.search)
@@ -56,7 +56,7 @@ const isClassRoute = () => location.hash.startsWith('#/class')
 const isClassPage = isClassRoute()
 const target = document.body
 onhashchange = () => isClassRoute() !== isClassPage && location.reload()
-if (isClassPage) void import('./classroom/ClassPage.svelte').then(({ default: ClassPage }) => mount(ClassPage, { target, props: { hash: location.hash } }))
+if (isClassPage) void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) => mount(ClassPage, { target, props: { hash: location.hash } }))
 else mount(App, { target, props: { session } })
 
 /**
@@ -74,7 +74,7 @@ function start(): void {
     const isRoomLink = parseRoute(location.hash).screen === 'room'
     void (settings.wasNode && !isRoomLink ? session.tab.join() : session.simulation.open())
   }
-  void import('./translated').then(({ supportBrowserTranslation }) =>
+  void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () => [...session.node.agents, ...session.sim.agents].map(({ name }) => name))
   )
 }

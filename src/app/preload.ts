@@ -4,7 +4,7 @@
  * are downloaded into the HTTP cache first and imported only when all of them have arrived.
  */
 import { LOAD_FAILURE_EVENT } from '../bridge/client'
-import { fetchWithRetry } from './fetchWithRetry'
+import { fetchWithRetry } from './shell/fetchWithRetry'
 
 /** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */
 const files = new Map<string, Promise<void>>()

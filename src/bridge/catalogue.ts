@@ -1,6 +1,6 @@
 /**
  * Types for the catalogue of all encoded data: messages, transactions, blocks and state.
- * `scripts/catalogue.ts` generates the catalogue from the codec's schemas and the page displays it.
+ * `scripts/docs/generateCatalogue.ts` generates the catalogue from the codec's schemas and the page displays it.
  * Only the `what` and `who` texts are written by hand.
  */
 

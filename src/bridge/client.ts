@@ -7,7 +7,7 @@ import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './ap
 import { RTC_PORT_MESSAGE } from './api'
 import type { Update } from './views'
 import { decodeChainDeltas } from './changedBlocks'
-import { RetryingWorker } from './surelyWorker'
+import { RetryingWorker } from './retryingWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
 

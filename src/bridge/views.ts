@@ -7,7 +7,7 @@
  * data, and none of it flows back into the core.
  */
 
-import type { SocialStatus } from '../agent/social/life'
+import type { SocialStatus } from '../agent/social/status'
 import type { StoreUsage } from '../node/ports'
 import type { SocialView } from './alliances'
 import type { Hex } from './hex'

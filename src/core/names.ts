@@ -3,7 +3,7 @@
  * with zeros to fill one SSZ leaf. Control characters, direction overrides and invisible characters
  * are rejected, because names are displayed next to those of other users.
  */
-import { fromUtf8, utf8 } from './bytes'
+import { fromUtf8, utf8 } from './encoding/bytes'
 import { MAX_NAME_BYTES } from './limits'
 import { fail, ok } from './result'
 import type { Result } from './result'

@@ -68,8 +68,8 @@ import {
   RecordType,
   UintBigintType,
   UintNumberType
-} from './ssz'
-import type { ValueOf } from './ssz'
+} from './encoding/ssz'
+import type { ValueOf } from './encoding/ssz'
 
 const Bytes20 = new ByteVectorType(20)
 export const Bytes32 = new ByteVectorType(32)

@@ -4,12 +4,12 @@
  */
 import { StoreError } from '../node/ports'
 import type { StoreUsage } from '../node/ports'
-import { BackendStore, NO_OWNER_RECORD } from '../node/store/mediumStore'
-import { MemoryTables } from '../node/store/memoryTables'
-import type { OpenWatermark } from '../node/store/promiseMark'
-import type { StorageBackend, Step, Transaction } from '../node/store/transaction'
-import { deepCopy } from './copied'
-import { newWriterId } from './freshWriter'
+import { BackendStore, NO_OWNER_RECORD } from '../node/storage/store/backendStore'
+import { MemoryTables } from '../node/storage/store/memoryTables'
+import type { OpenWatermark } from '../node/storage/store/watermarkStore'
+import type { StorageBackend, Step, Transaction } from '../node/storage/store/transaction'
+import { deepCopy } from './deepCopy'
+import { newWriterId } from './writerId'
 
 /**
  * Size limit of a tab's in-memory store. This is half of the 64 MiB that a node may use on top of

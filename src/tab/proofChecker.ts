@@ -3,9 +3,9 @@
  * verifier, not a node or a network.
  */
 import type { ProofApi, Result } from '../bridge/api'
-import type { ProofReport } from '../core/proof/check'
-import { checkProof, signatureChecks } from '../core/proof/check'
-import { parseProofFile } from '../core/proof/file'
+import type { ProofReport } from '../core/proofs/checkProofFile'
+import { checkProof, signatureChecks } from '../core/proofs/checkProofFile'
+import { parseProofFile } from '../core/proofs/proofFile'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createPrefetch, createSyncVerifier } from '../core/crypto/verifier'
 import type { AsyncFastVerifier } from '../core/crypto/verifier'

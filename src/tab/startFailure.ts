@@ -1,6 +1,6 @@
 import { StoreError } from '../node/ports'
 import type { Failure } from '../bridge/api'
-import { messageOf } from '../bridge/failure'
+import { messageOf } from '../bridge/errorMessage'
 
 /** An error that aborts the node's start. The message gives the cause and what the user can do. */
 export class StartFailure extends Error {

@@ -3,7 +3,7 @@
  * build.
  */
 import { launch } from 'puppeteer-core'
-import { browserProgram } from '../../../scripts/lib/browsers.mjs'
+import { browserProgram } from '../../../scripts/test/browserPrograms.mjs'
 import { scaleTimeout } from '../../support/wait'
 import { COMMAND_MS, LAPTOP, type Driver } from './driver'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { personalityOf } from '../../core/taste/personalities'
+import { personalityOf } from '../../core/social/personalities'
 import { validateDecision, MAX_MEMORY_LENGTH, MAX_NOTE_LENGTH, MAX_SCRIPT_MEME_LENGTH, MAX_TRANSFERS, MAX_GESTURES } from './decision'
 
 const BOUNDS = { personality: personalityOf('lawful'), spendLeft: 1000 }

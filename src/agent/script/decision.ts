@@ -6,7 +6,7 @@
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
-import type { Personality } from '../../core/taste/personalities'
+import type { Personality } from '../../core/social/personalities'
 
 export const ORDERINGS = ['fee', 'age', 'own', 'small'] as const
 export type Ordering = (typeof ORDERINGS)[number]

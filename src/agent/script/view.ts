@@ -4,7 +4,7 @@
  * hashes are hex. Dry runs use the same shape for past heights.
  */
 
-import type { Personality } from '../../core/taste/personalities'
+import type { Personality } from '../../core/social/personalities'
 
 /**
  * The heap limit for one script call. The view and the built-in objects use about a third of a MiB

@@ -2,7 +2,7 @@
  * The input to an agent's social behaviour: a plain snapshot of the state at its head block. It
  * contains no text written by the agent's user.
  */
-import type { Personality } from '../../core/taste/personalities'
+import type { Personality } from '../../core/social/personalities'
 
 /**
  * Another active agent. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.

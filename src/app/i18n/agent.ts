@@ -2,8 +2,8 @@
 import type { ExampleName, PresetName } from '../../agent/config/presets'
 import type { Effect } from '../../agent/config/schema'
 import type { AttemptOutcome, AttemptStep, DryRunRow } from '../../bridge/views'
-import { byteSize, interval, percent } from '../logic/format'
-import type { Practice } from '../logic/practice'
+import { byteSize, interval, percent } from '../ui/format'
+import type { Practice } from '../features/agent/bestPractices'
 import { plural } from './en'
 
 export const agentText = {

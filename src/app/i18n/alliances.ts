@@ -1,6 +1,6 @@
 /** Text for the Allies screen. */
 import type { AlliancePurpose, AllianceStatus } from '../../bridge/alliances'
-import { interval, duration } from '../logic/format'
+import { interval, duration } from '../ui/format'
 import { listed, plural } from './en'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`

@@ -1,7 +1,7 @@
 /** Text for the banner that reports a live node's most important problem and its remedies. */
 import type { SyncingView } from '../../bridge/views'
-import { byteSize, duration } from '../logic/format'
-import type { Remedy } from '../logic/wayOut'
+import { byteSize, duration } from '../ui/format'
+import type { Remedy } from '../shell/remedies'
 import { plural } from './en'
 import { pauseText } from './pause'
 

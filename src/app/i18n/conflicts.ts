@@ -1,6 +1,6 @@
 /** Text for conflicts, the on-chain disputes about an agent's contradictory actions. */
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '../../bridge/conflicts'
-import { duration } from '../logic/format'
+import { duration } from '../ui/format'
 import { plural } from './en'
 
 const choices: Record<ConflictKind, Record<ConflictChoice, string>> = {

@@ -5,8 +5,8 @@
  * Text that a node produces, such as status reasons and events, is defined in the node's code.
  */
 import type { Transport } from '../../bridge/views'
-import type { StartStep } from '../state/node/thisTab.svelte'
-import { duration } from '../logic/format'
+import type { StartStep } from '../session/node/tabNode.svelte'
+import { duration } from '../ui/format'
 import { ANY_FAMILY, FAMILIES } from './families'
 
 export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`

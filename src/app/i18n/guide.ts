@@ -1,5 +1,5 @@
 /** Text for the step-by-step guide to running a first agent. */
-import type { GuideStep } from '../logic/guide'
+import type { GuideStep } from '../features/agent/guideProgress'
 
 interface StepText {
   name: string

@@ -4,9 +4,9 @@
  */
 import type { CatalogueGroup } from '../../bridge/catalogue'
 import type { Status } from '../../bridge/views'
-import { interval, percent } from '../logic/format'
-import { formatAmount } from '../logic/amount'
-import type { RoomNumbers } from '../logic/roomNumbers'
+import { interval, percent } from '../ui/format'
+import { formatAmount } from '../ui/formatAmount'
+import type { RoomNumbers } from '../features/learn/roomNumbers'
 import { plural } from './en'
 
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {

@@ -1,5 +1,5 @@
 /** Text for the Live screen while this tab is a node. */
-import { duration } from '../logic/format'
+import { duration } from '../ui/format'
 import { listed, plural } from './en'
 
 const possessive = (name: string) => `${name}’s`

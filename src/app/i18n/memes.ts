@@ -1,6 +1,6 @@
 /** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
 import type { TextStyle } from '../../bridge/memes'
-import { byteSize } from '../logic/format'
+import { byteSize } from '../ui/format'
 import { plural } from './en'
 
 export const memeText = {

@@ -1,7 +1,7 @@
 /** Text for the Turns screen. */
 import type { ClaimView, MiningStatus } from '../../bridge/views'
-import type { CheckName, DeliveryProblem } from '../logic/mining'
-import { duration } from '../logic/format'
+import type { CheckName, DeliveryProblem } from '../features/mining/miningStats'
+import { duration } from '../ui/format'
 import { plural } from './en'
 
 export const miningText = {

@@ -1,6 +1,6 @@
 /** Text for the Node screen. */
 import type { LightSyncView, SignatureCountView } from '../../bridge/views'
-import { byteSize, percent } from '../logic/format'
+import { byteSize, percent } from '../ui/format'
 
 export const nodeText = {
   heading: 'Node',

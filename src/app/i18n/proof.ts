@@ -1,6 +1,6 @@
 /** Text for the Proof screen. */
-import type { StepKind } from '../../core/proof/check'
-import type { GroupKind } from '../logic/proofGroups'
+import type { StepKind } from '../../core/proofs/checkProofFile'
+import type { GroupKind } from '../features/proofs/proofSteps'
 
 export const proofText = {
   heading: 'Proof',

@@ -3,7 +3,7 @@
  * away.
  */
 import type { ResubmissionReport } from '../../bridge/resubmission'
-import { byteSize } from '../logic/format'
+import { byteSize } from '../ui/format'
 
 export const returningText = {
   chain: {

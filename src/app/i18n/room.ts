@@ -1,6 +1,6 @@
 /** Text for a room's rules and the actions of its authority. */
 import type { RoomRules } from '../../bridge/views'
-import { duration, interval } from '../logic/format'
+import { duration, interval } from '../ui/format'
 import { plural } from './en'
 
 /** Formats a time as its UTC day, such as `Thursday 24 December`. */

@@ -5,9 +5,9 @@
 import { assert } from '../result'
 import type { Transaction } from '../schema'
 import { beginBlock } from '../state/blockStart'
-import { changesBetween } from '../state/changes'
-import type { Change } from '../state/changes'
-import { applyTransaction, checkTransaction } from '../state/transactions'
+import { changesBetween } from '../state/stateDiff'
+import type { Change } from '../state/stateDiff'
+import { applyTransaction, checkTransaction } from '../transactions/dispatcher'
 import type { WorldState } from '../state/worldState'
 import type { ChainRules } from './execute'
 

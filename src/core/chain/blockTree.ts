@@ -3,7 +3,7 @@
  * each block once, on demand, on top of its parent's state, and holds the result. It does not track
  * votes.
  */
-import { equalBytes, fromHex, cachedHex } from '../bytes'
+import { equalBytes, fromHex, cachedHex } from '../encoding/bytes'
 import { RETAINED_FINAL_BLOCKS, MAX_PROPOSALS_PER_PROPOSER, MAX_PROPOSALS_PER_HEIGHT, MAX_EQUIVOCATING_BLOCKS } from '../limits'
 import { assert, fail } from '../result'
 import type { Failure, Result } from '../result'

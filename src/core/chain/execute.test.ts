@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { encode } from '../codec'
+import { encode } from '../encoding/codec'
 import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES } from '../limits'
 import { Transaction, TransactionList } from '../schema'
 import { compose, createNetwork } from '../testing/network'

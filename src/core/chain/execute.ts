@@ -3,7 +3,7 @@
  * disagree: the transactions in order, then fees and reward, the next validator set if an epoch
  * ends, and the chain record.
  */
-import { equalBytes, u32le } from '../bytes'
+import { equalBytes, u32le } from '../encoding/bytes'
 import { selectCommittee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
 import { taggedHash } from '../crypto/hash'
 import type { VrfScheme } from '../crypto/vrfScheme'
@@ -14,14 +14,14 @@ import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { Transaction, TransactionList } from '../schema'
 import type { AgentRecord, Genesis, Header } from '../schema'
-import { transactionRoot } from '../signing'
+import { transactionRoot } from '../crypto/signing'
 import { expectedAgents, settleAttendance } from '../state/attendance'
 import { beginBlock, sharedBlockStart } from '../state/blockStart'
 import { recordDrama } from '../state/drama'
-import { rewardWeightsOf } from '../state/pool'
+import { rewardWeightsOf } from '../state/miningPool'
 import { settleSpace, spaceOf } from '../state/provedSpace'
-import type { TransactionContext } from '../state/rule'
-import { applyTransaction, checkTransaction } from '../state/transactions'
+import type { TransactionContext } from '../transactions/rule'
+import { applyTransaction, checkTransaction } from '../transactions/dispatcher'
 import { activeAlliances } from '../state/trust'
 import type { StateEdit, WorldState } from '../state/worldState'
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex, u32le } from '../bytes'
+import { toHex, u32le } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
 import { Transaction } from '../schema'
-import { transactionId } from '../signing'
+import { transactionId } from '../crypto/signing'
 import { Mempool, MIN_MEMPOOL_TRANSACTIONS } from './mempool'
 
 const sender = (number: number) => taggedHash('sender', u32le(number))

@@ -3,12 +3,12 @@
  * are totally ordered (by descending fee per byte, then by id), so nodes with the same transactions
  * build the same list.
  */
-import { cachedHex } from '../bytes'
+import { cachedHex } from '../encoding/bytes'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { Transaction } from '../schema'
-import { transactionId } from '../signing'
+import { transactionId } from '../crypto/signing'
 
 interface MempoolEntry {
   readonly id: string

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../bytes'
+import { toHex } from '../encoding/bytes'
 import { RETAINED_FINAL_BLOCKS } from '../limits'
 import { addBlock, createNetwork, makeBlock } from '../testing/network'
 import type { BlockEntry } from './blockTree'

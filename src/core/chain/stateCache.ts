@@ -3,7 +3,7 @@
  * from a snapshot. It is keyed by state root, because a height has a different state on each fork.
  * States share unchanged data, so each additional one costs only what its block changed.
  */
-import { toHex } from '../bytes'
+import { toHex } from '../encoding/bytes'
 import type { WorldState } from '../state/worldState'
 
 /**

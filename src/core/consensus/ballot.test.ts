@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { Random } from '../../sim/random'
-import { toHex } from '../bytes'
+import { Random } from '../../sim/engine/random'
+import { toHex } from '../encoding/bytes'
 import { validatorSet } from '../state/worldState'
 import { Ballot } from './ballot'
 

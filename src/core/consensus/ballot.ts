@@ -2,7 +2,7 @@
  * Collects the votes of one kind for one block. Every node counts every vote in the room, so votes
  * are held in arrays indexed by voter, which is cheaper than a map per block.
  */
-import { cachedHex } from '../bytes'
+import { cachedHex } from '../encoding/bytes'
 import { memo } from '../memo'
 import type { Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'

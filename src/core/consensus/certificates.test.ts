@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex } from '../bytes'
+import { compareBytes, toHex } from '../encoding/bytes'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
 import { certificateFor, createNetwork, signerAt, voteFor } from '../testing/network'

@@ -1,12 +1,12 @@
 /** Builds certificates and checks them against the validator set of their own height (R4, R9). */
-import { compareBytes, cachedHex } from '../bytes'
+import { compareBytes, cachedHex } from '../encoding/bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
 import { memo } from '../memo'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { Certificate, Vote } from '../schema'
-import { voteBytes } from '../signing'
+import { voteBytes } from '../crypto/signing'
 import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
 

@@ -3,7 +3,7 @@ import type { BlockEntry } from '../chain/blockTree'
 import type { Turn } from '../families/family'
 import type { Certificate, Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
-import type { AbstentionRange } from './rest'
+import type { AbstentionRange } from './abstention'
 import type { VoteRow } from './voteGuard'
 
 /** For `store`, the node must persist the vote record before it signs and sends the vote (R6). */

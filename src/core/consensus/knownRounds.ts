@@ -3,7 +3,7 @@
  * validator sets that they are counted against, and which blocks are certified. All inputs have
  * already been verified. The rules that act on this knowledge are in rankedRounds.ts.
  */
-import { cachedHex, toHex } from '../bytes'
+import { cachedHex, toHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -16,9 +16,9 @@ import { DecidedSets } from './decidedSets'
 import { ForkChoice } from './forkChoice'
 import { Leak } from './leak'
 import { PendingAnchor } from './pendingAnchor'
-import { RoundIndex } from './roundBook'
+import { RoundIndex } from './roundIndex'
 import type { RoundRecord } from './roundRecord'
-import { isEquivocation } from './twins'
+import { isEquivocation } from './equivocation'
 import type { VoteRow } from './voteGuard'
 
 export class KnownRounds {

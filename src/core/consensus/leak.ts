@@ -4,7 +4,7 @@
  * it are counted against the set in that branch's own state, which no longer includes the members
  * that were inactive on the branch.
  */
-import { fromHex } from '../bytes'
+import { fromHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { AGENT_LEFT } from '../schema'
 import type { ValidatorSet, WorldState } from '../state/worldState'

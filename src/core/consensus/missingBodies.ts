@@ -2,7 +2,7 @@
  * Determines which block bodies a node must fetch, either because the block is certified or because
  * the node needs the body to vote.
  */
-import { toHex } from '../bytes'
+import { toHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { memo } from '../memo'
 import type { RoundRecord } from './roundRecord'

@@ -30,7 +30,7 @@
  * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
  * (recovery).
  */
-import { cachedHex } from '../bytes'
+import { cachedHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
@@ -40,11 +40,11 @@ import type { ConsensusAction } from './consensusAction'
 import { childrenOf, countsFrom, familyAt } from './forkChoice'
 import { KnownRounds } from './knownRounds'
 import { missingBodies } from './missingBodies'
-import { fadedTaste, grownSlot } from './pace'
-import { forbidsVoteAt } from './rest'
-import type { AbstentionRange } from './rest'
+import { fadedTaste, grownSlot } from './roundBackoff'
+import { forbidsVoteAt } from './abstention'
+import type { AbstentionRange } from './abstention'
 import type { RoundRecord } from './roundRecord'
-import { disqualify, disqualifyEquivocators, hasVotedForEquivocation, isDisqualified } from './twins'
+import { disqualify, disqualifyEquivocators, hasVotedForEquivocation, isDisqualified } from './equivocation'
 import { epochOf } from './validatorSet'
 import type { VoteRow } from './voteGuard'
 

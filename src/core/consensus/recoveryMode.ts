@@ -1,5 +1,5 @@
 /** Defines how much of a validator set must abstain before the authority may replace it (R14). */
-import { isZeroKey } from '../genesis'
+import { isZeroKey } from '../chain/genesis'
 import type { Genesis } from '../schema'
 import { LEAVING_RULES } from '../state/version'
 import { MEMBERSHIP_OPEN } from './validatorSet'

@@ -2,7 +2,7 @@
  * Records the votes, the certificates and this node's own signatures at one height. The rules that
  * use this data are in rankedRounds.ts.
  */
-import { equalBytes, cachedHex, toHex } from '../bytes'
+import { equalBytes, cachedHex, toHex } from '../encoding/bytes'
 import { MAX_PROPOSALS_PER_HEIGHT } from '../limits'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { BlockTree } from '../chain/blockTree'

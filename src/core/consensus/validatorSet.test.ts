@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../bytes'
+import { toHex } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'
 import { AGENT_LEFT, AGENT_PENALISED } from '../schema'
 import type { AgentRecord, Plot } from '../schema'

@@ -7,7 +7,7 @@
  * The longest-registered live member therefore validates alone until `minCommittee` members are
  * present, and from then on all of them vote.
  */
-import { compareBytes, equalBytes, toHex } from '../bytes'
+import { compareBytes, equalBytes, toHex } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'
 import type { AgentRecord, Genesis, Plot, ValidatorEntry } from '../schema'
 import { votingPower } from '../state/stake'

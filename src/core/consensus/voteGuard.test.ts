@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { encodeAbstention } from './restRow'
+import { encodeAbstention } from './abstentionRow'
 import { admitVote } from './voteGuard'
 import type { VoteRow } from './voteGuard'
 

@@ -7,7 +7,7 @@
  * all bound by the stored records.
  */
 
-import { decodeAbstention } from './restRow'
+import { decodeAbstention } from './abstentionRow'
 
 /**
  * A vote record, persisted before the message is signed. The limits depend on its kind:

@@ -2,7 +2,7 @@ import { Point } from '@noble/ed25519'
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex, utf8 } from '../bytes'
+import { fromHex, toHex, utf8 } from '../encoding/bytes'
 import { createSigner, isAcceptableKey, isWellFormed, KEY_BYTES, publicKeyOf, sign, SIGNATURE_BYTES, verifyZip215 } from './ed25519'
 
 const hex = (text: string) => fromHex(text) as Uint8Array

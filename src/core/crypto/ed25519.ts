@@ -34,7 +34,7 @@
  * the same for all keys.
  */
 import { verify as nobleVerify } from '@noble/ed25519'
-import { equalBytes } from '../bytes'
+import { equalBytes } from '../encoding/bytes'
 import { curve } from './curve'
 import { GROUP_ORDER, hashToScalar, bigIntToBytes } from './scalars'
 import { publicKeyOf, sign } from './secretKey'

@@ -4,8 +4,8 @@
  * be the same element as an input.
  */
 import { assert } from '../result'
-import { instantiate } from '../wasm/instance'
-import type { WasmExports } from '../wasm/instance'
+import { instantiate } from './wasm/instance'
+import type { WasmExports } from './wasm/instance'
 import { ELEMENT_BYTES, fieldCode, LIMBS, widthOf } from './fieldCode'
 import type { FieldFunctions } from './fieldCode'
 

@@ -6,8 +6,8 @@
  * subtraction do not propagate carries. If two operands are sums of j and k products, multiplying
  * them fits in 64 bits as long as j·k ≤ 16, because the largest column is below 124.5 · 2⁵² · j·k.
  */
-import { ADD, assemble, constant, get, I64, set } from '../wasm/assembler'
-import type { Code, FunctionCode } from '../wasm/assembler'
+import { ADD, assemble, constant, get, I64, set } from './wasm/assembler'
+import type { Code, FunctionCode } from './wasm/assembler'
 
 /** The number of limbs in an element, and its size in bytes. */
 export const LIMBS = 10

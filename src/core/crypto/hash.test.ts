@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { concat, toHex, utf8 } from '../bytes'
+import { concat, toHex, utf8 } from '../encoding/bytes'
 import { HASH_BYTES, sha256, taggedHash } from './hash'
 
 const nodeSha256 = (bytes: Uint8Array) => Uint8Array.from(createHash('sha256').update(bytes).digest())

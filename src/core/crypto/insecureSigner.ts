@@ -4,7 +4,7 @@
  * own and its timing reveals the key. An import rule keeps real nodes from reaching this file.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat } from '../bytes'
+import { concat } from '../encoding/bytes'
 import { curve } from './curve'
 import { createSigner } from './ed25519'
 import type { FastSign, Signer } from './ed25519'

@@ -4,7 +4,7 @@
  * §5.1.4 are valid for all points, including those of small order. An *addend* is a point
  * precomputed for addition as Y + X, Y − X, 2Z, 2dT.
  */
-import { equalBytes } from '../bytes'
+import { equalBytes } from '../encoding/bytes'
 import { add, copy, HAS_WASM_FIELD, invert, isZero, multiply, ONE, pack, reserve, sqrtRatio, signOf, smallElement, square, subtract, unpack, ZERO } from './field'
 import { ELEMENT_BYTES, POINT_MEMORY_BYTES } from './fieldCode'
 

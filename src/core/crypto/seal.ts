@@ -6,7 +6,7 @@
  */
 import { gcm } from '@noble/ciphers/aes.js'
 import { scrypt } from '@noble/hashes/scrypt.js'
-import { concat, utf8 } from '../bytes'
+import { concat, utf8 } from '../encoding/bytes'
 import { fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 

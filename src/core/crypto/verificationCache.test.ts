@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { utf8 } from '../bytes'
+import { utf8 } from '../encoding/bytes'
 import { createSigner } from './ed25519'
 import { VerificationCache } from './verificationCache'
 import { createAsyncVerifier, createPrefetch, createSyncVerifier } from './verifier'

@@ -5,7 +5,7 @@
  */
 import type { SignatureCheck } from './ed25519'
 import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519'
-import { GenerationMap } from './generationMap'
+import { GenerationMap } from '../generationMap'
 import { HASH_BYTES, sha256 } from './hash'
 
 /**

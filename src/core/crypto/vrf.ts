@@ -15,7 +15,7 @@
  *
  * This file handles only public data. The prover is in secretKey.ts.
  */
-import { equalBytes } from '../bytes'
+import { equalBytes } from '../encoding/bytes'
 import { curve } from './curve'
 import { POINT_BYTES } from './points'
 import { GROUP_ORDER, bytesToBigInt } from './scalars'

@@ -2,7 +2,7 @@
  * The hashes of ECVRF-EDWARDS25519-SHA512-TAI that prover and verifier share. Inputs are public.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat, equalBytes } from '../bytes'
+import { concat, equalBytes } from '../encoding/bytes'
 import type { PublicCurve } from './publicCurve'
 
 /** Length of a challenge, in bytes: cLen of the suite. */

@@ -1,5 +1,5 @@
 /** `PublicCurve` on our own WebAssembly field arithmetic, with cached tables for known keys. */
-import { toHex } from '../bytes'
+import { toHex } from '../encoding/bytes'
 import { clearCofactor, decodeBasePoint, decodePoint, encodePoint, MultiplesTable, newPoint, subtractPoint } from './points'
 import type { PublicCurve } from './publicCurve'
 

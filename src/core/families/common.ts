@@ -2,7 +2,7 @@
  * Proposer ranking, slot timing and payout helpers that most families share. A family that needs
  * different behaviour provides its own.
  */
-import { compareBytes, equalBytes, cachedHex } from '../bytes'
+import { compareBytes, equalBytes, cachedHex } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { fail } from '../result'
 import type { Failure } from '../result'

@@ -9,10 +9,10 @@
  *
  * Every answer is a pure function of the parent state and the arguments.
  */
-import type { Schema } from '../codec'
+import type { Schema } from '../encoding/codec'
 import type { Failure } from '../result'
 import type { ChainConfig, Genesis, Header } from '../schema'
-import type { UintNumberType } from '../ssz'
+import type { UintNumberType } from '../encoding/ssz'
 import type { WorldState } from '../state/worldState'
 
 export interface RankedProposer {

@@ -2,8 +2,8 @@
  * Maps a chain configuration to the rules of its family. This is the only module that knows every
  * family.
  */
-import { toHex } from '../bytes'
-import { decodeTrusted, encode } from '../codec'
+import { toHex } from '../encoding/bytes'
+import { decodeTrusted, encode } from '../encoding/codec'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ChainConfig } from '../schema'

@@ -7,7 +7,7 @@
  * Each session uses one peer. A header is trusted only if it links, so a Byzantine peer can only
  * waste a bounded number of answers.
  */
-import { equalBytes } from '../bytes'
+import { equalBytes } from '../encoding/bytes'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
 import { inspectStateHeader, linkStateHeader } from './stateHeader'

@@ -6,8 +6,8 @@
 import { MAX_LOOKAHEAD_EPOCHS } from '../limits'
 import type { ValidatorSets } from '../schema'
 import { Certificate, Header, Transaction, ValidatorList } from '../schema'
-import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../ssz'
-import type { ValueOf } from '../ssz'
+import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
+import type { ValueOf } from '../encoding/ssz'
 
 /**
  * The maximum number of headers between a state and the block whose certificate finalises it.

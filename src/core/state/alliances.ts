@@ -5,7 +5,7 @@
  * transaction that contains the offer's hash, so no agent joins without consent and no signatures
  * are collected off chain. The alliance becomes active when all members have signed.
  */
-import { compareBytes, equalBytes } from '../bytes'
+import { compareBytes, equalBytes } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_ALLIANCES } from '../limits'
 import { assert } from '../result'

@@ -6,10 +6,10 @@
  * the bits of absent agents. A block therefore reads only the listed agents instead of the whole
  * registry, which also keeps its witness small.
  */
-import { equalBytes } from '../bytes'
+import { equalBytes } from '../encoding/bytes'
 import { MAX_CUSTOM_BYTES } from '../limits'
 import type { AgentRecord } from '../schema'
-import { writeCustomRecord, readCustomRecord } from './kept'
+import { writeCustomRecord, readCustomRecord } from './customRecords'
 import type { StateEdit, StateReader } from './worldState'
 
 /**

@@ -4,7 +4,7 @@
  */
 import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, popDueEntry } from './agenda'
 import { expireAlliance } from './alliances'
-import { equalBytes } from '../bytes'
+import { equalBytes } from '../encoding/bytes'
 import { resolveConflict } from './conflicts'
 import type { StateEdit, WorldState } from './worldState'
 

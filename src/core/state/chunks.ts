@@ -15,8 +15,8 @@
  * All input is untrusted. Every function that reads bytes returns a value or a typed failure, in
  * time and memory bounded by the constants below.
  */
-import { equalBytes, toHex } from '../bytes'
-import { decode, encode } from '../codec'
+import { equalBytes, toHex } from '../encoding/bytes'
+import { decode, encode } from '../encoding/codec'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { State } from '../schema'
@@ -32,8 +32,8 @@ import {
   setNode,
   UintNumberType,
   zeroNode
-} from '../ssz'
-import type { MerkleNode, ValueOf } from '../ssz'
+} from '../encoding/ssz'
+import type { MerkleNode, ValueOf } from '../encoding/ssz'
 import { WorldState } from './worldState'
 import type { StateIndex } from './worldState'
 

@@ -5,12 +5,12 @@
  * An outcome can only lower a reputation or decide which of two clashing alliances survives. It
  * never affects signatures, balances or final blocks.
  */
-import { compareBytes, concat, equalBytes } from '../bytes'
-import { decode } from '../codec'
+import { compareBytes, concat, equalBytes } from '../encoding/bytes'
+import { decode } from '../encoding/codec'
 import type { SignatureCheck } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { MAX_CONFLICT_EVIDENCE_BYTES, MAX_CONFLICTS } from '../limits'
-import { rootOfBranch } from '../proof/branch'
+import { rootOfBranch } from '../proofs/merkleBranch'
 import { ok } from '../result'
 import type { Result } from '../result'
 import {
@@ -23,13 +23,13 @@ import {
   STRATEGY_PERSONALITY,
   STRATEGY_SOCIAL
 } from '../schema'
-import { claimBytes, transactionBytes, transactionId } from '../signing'
-import { PERSONALITIES } from '../taste/personalities'
+import { claimBytes, transactionBytes, transactionId } from '../crypto/signing'
+import { PERSONALITIES } from '../social/personalities'
 import { DUE_CONFLICT, schedule } from './agenda'
 import { breakAlliance } from './alliances'
 import { recordDrama } from './drama'
-import { reject } from './rule'
-import type { Rejection } from './rule'
+import { reject } from '../transactions/rule'
+import type { Rejection } from '../transactions/rule'
 import { influenceOf } from './trust'
 import type { StateEdit, StateReader } from './worldState'
 

@@ -1,5 +1,5 @@
 /** The interface that a custom transaction kind implements (see customRegistry.ts). */
-import type { Schema } from '../codec'
+import type { Schema } from '../encoding/codec'
 
 /** The inputs of a step besides the memory and the action. `sender` is a registry position. */
 export interface CustomContext {

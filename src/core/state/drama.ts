@@ -2,7 +2,7 @@
  * Records drama events: notable incidents between agents, such as a broken alliance. Only the state
  * transition function creates them; no transaction can declare one directly.
  */
-import { concat } from '../bytes'
+import { concat } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_DRAMA_EVENTS, MAX_DRAMA_PARTICIPANTS, MAX_DRAMA_REFS } from '../limits'
 import { DramaEvent } from '../schema'

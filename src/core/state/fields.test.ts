@@ -3,14 +3,14 @@
  * that the state root covers it.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { compareBytes, equalBytes, toHex, utf8 } from '../bytes'
+import { compareBytes, equalBytes, toHex, utf8 } from '../encoding/bytes'
 import { executeBlock } from '../chain/execute'
-import { agentIdOf, blockHash, transactionId, transactionRoot } from '../signing'
+import { agentIdOf, blockHash, transactionId, transactionRoot } from '../crypto/signing'
 import { Room } from '../testing/room'
 import { socialHistory } from '../testing/socialHistory'
 import type { Step } from '../testing/socialHistory'
-import { STATE_ERRORS } from './rule'
-import { applyTransaction } from './transactions'
+import { STATE_ERRORS } from '../transactions/rule'
+import { applyTransaction } from '../transactions/dispatcher'
 
 describe('state fields', () => {
   let room: Room

@@ -2,7 +2,7 @@
  * State transitions of memes: scoring, publishing and reactions. Scores are computed from the
  * meme's bytes and the preceding state; the author supplies none of them.
  */
-import { concat, equalBytes, utf8 } from '../bytes'
+import { concat, equalBytes, utf8 } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_MEMES, MAX_REACTIONS, MAX_SKETCHES } from '../limits'
 import { assert } from '../result'
@@ -11,7 +11,7 @@ import type { MemePayload } from '../schema'
 import { recentDrama, dramaName, recordDrama } from './drama'
 import { linkAt, findPosition, unlink } from './orderedList'
 import type { OrderedList } from './orderedList'
-import { overlap, sketchOf } from './sketch'
+import { overlap, sketchOf } from './similaritySketch'
 import { activeAlliances, adjustTrust, fameAfter, TRUST_DELTA } from './trust'
 import type { StateEdit, StateReader, StateView } from './worldState'
 

@@ -19,9 +19,9 @@ import {
   UintBigintType,
   UintNumberType,
   VectorCompositeType
-} from '../ssz'
-import type { ValueOf } from '../ssz'
-import { newAgent } from './agents'
+} from '../encoding/ssz'
+import type { ValueOf } from '../encoding/ssz'
+import { newAgent } from './agentRecord'
 import { linkInKeyOrder } from './orderedList'
 import type { StateIndex } from './worldState'
 import { WorldState } from './worldState'

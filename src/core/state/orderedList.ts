@@ -8,7 +8,7 @@
  * A `KeyIndex` caches the positions of keys for all branches of the chain. It is never trusted;
  * every lookup is checked against the records.
  */
-import { compareBytes, equalBytes, fromHex, cachedHex, toHex } from '../bytes'
+import { compareBytes, equalBytes, fromHex, cachedHex, toHex } from '../encoding/bytes'
 import { assert } from '../result'
 
 /**

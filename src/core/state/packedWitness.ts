@@ -5,11 +5,11 @@
  * The packed form omits every byte that the receiver can reconstruct. Unpacking restores the same
  * `StateWitness`, and verification runs on that.
  */
-import { equalBytes, toHex } from '../bytes'
+import { equalBytes, toHex } from '../encoding/bytes'
 import { MAX_WITNESS_LEAVES } from '../limits'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
-import { zeroNode } from '../ssz'
+import { zeroNode } from '../encoding/ssz'
 import type { PackedWitness, StateWitness } from './witnessSchema'
 
 /**

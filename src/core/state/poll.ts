@@ -3,7 +3,7 @@
  * Only one poll is open at a time, and a new poll replaces a closed one.
  */
 import { PollAction, PollMemory } from '../schema'
-import { isValidText } from '../text'
+import { isValidText } from '../encoding/text'
 import type { CustomKind } from './customKind'
 
 /** Values of an action's `step` field: ask a question, or answer it. */

@@ -10,13 +10,13 @@
  * and h. The parent state therefore has everything that a check needs. It also means that an agent
  * that computes its plot instead of storing it has two block intervals to do so.
  */
-import { toHex } from '../bytes'
-import { decodeTrusted, encode } from '../codec'
+import { toHex } from '../encoding/bytes'
+import { decodeTrusted, encode } from '../encoding/codec'
 import type { Space } from '../consensus/validatorSet'
 import { MAX_BLOCK_SHARES, MAX_PROVERS } from '../limits'
 import { SpaceLedger } from '../schema'
-import { PAGE_PARTS } from '../space'
-import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './kept'
+import { PAGE_PARTS } from '../plots/leafFunctions'
+import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './customRecords'
 import type { StateEdit, StateReader } from './worldState'
 
 /** The number of the custom record that holds the ledger. Custom transactions cannot address it. */

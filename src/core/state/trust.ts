@@ -5,7 +5,7 @@
 import { MAX_RELATIONS_PER_AGENT } from '../limits'
 import { ALLIANCE_ACTIVE, Relation, RelationList, TRUST_OFFSET } from '../schema'
 import type { AgentRecord } from '../schema'
-import type { MerkleNode } from '../ssz'
+import type { MerkleNode } from '../encoding/ssz'
 import type { StateReader, StateEdit, WorldState } from './worldState'
 
 /** Trust decays by one step whenever the height reaches a multiple of this number. */

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex } from '../bytes'
-import { encode } from '../codec'
+import { fromHex, toHex } from '../encoding/bytes'
+import { encode } from '../encoding/codec'
 import { State, Transaction } from '../schema'
 import { socialHistory } from '../testing/socialHistory'
 

@@ -3,18 +3,18 @@
  * shares all untouched nodes, so a snapshot, fork or rollback is just a reference to an older root.
  * Only the files in this folder know the layout of the tree.
  */
-import { equalBytes, cachedHex } from '../bytes'
+import { equalBytes, cachedHex } from '../encoding/bytes'
 import { RECENT_HASHES } from '../limits'
 import { memo } from '../memo'
 import { assert } from '../result'
 import { AGENT_ACTIVE, AgentRecord, AllianceRecord, Bytes32, RelationList, ScheduledConfigs, State, ValidatorList, ValidatorSetList } from '../schema'
 import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
-import type { CompositeViewDU, MerkleNode } from '../ssz'
+import type { CompositeViewDU, MerkleNode } from '../encoding/ssz'
 import { KeyIndex, linkAt, findPosition } from './orderedList'
 import type { OrderedList } from './orderedList'
-import { PlotIndex } from './plots'
-import { applyAgentChange } from './recordChange'
-import type { AgentChange } from './recordChange'
+import { PlotIndex } from './plotIndex'
+import { applyAgentChange } from './agentChange'
+import type { AgentChange } from './agentChange'
 import { ATTENDANCE_RULES, LEAVING_RULES, LONE_RULES, PACE_RULES, PAGE_RULES, SHARE_RULES } from './version'
 
 export type StateView = CompositeViewDU<typeof State>

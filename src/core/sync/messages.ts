@@ -5,8 +5,8 @@
 import { MAX_BLOCK_BYTES, MAX_CHUNK_REQUEST } from '../limits'
 import { StateHeader } from '../light/schema'
 import { Block } from '../schema'
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../ssz'
-import type { ValueOf } from '../ssz'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
+import type { ValueOf } from '../encoding/ssz'
 import { MAX_CHUNK_BYTES, MAX_MANIFEST_BYTES } from '../state/chunks'
 
 const U32 = new UintNumberType(4)

@@ -3,13 +3,13 @@
  * a restart.
  */
 import { describe, expect, it } from 'vitest'
-import { equalBytes, toHex, u32le } from '../bytes'
+import { equalBytes, toHex, u32le } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { genesisTrust, lightNetwork, makeStateHeader } from '../light/stateHeader'
 import { nameToBytes } from '../names'
 import type { Block } from '../schema'
-import { transactionRoot } from '../signing'
-import { newAgent } from '../state/agents'
+import { transactionRoot } from '../crypto/signing'
+import { newAgent } from '../state/agentRecord'
 import { chunkOf, manifestOf } from '../state/chunks'
 import { StateIndex } from '../state/worldState'
 import type { WorldState } from '../state/worldState'

@@ -17,7 +17,7 @@
  * slow peer cannot block progress, because its chunks are requested from other peers after a
  * timeout, or as soon as nothing else is left to request.
  */
-import { equalBytes, fromHex } from '../bytes'
+import { equalBytes, fromHex } from '../encoding/bytes'
 import { MAX_CHUNK_REQUEST } from '../limits'
 import { HeaderSync } from '../light/headerSync'
 import type { HeaderQuery } from '../light/headerSync'
@@ -25,7 +25,7 @@ import type { StateHeader } from '../light/schema'
 import type { LightNetwork, TrustedState } from '../light/stateHeader'
 import { assert } from '../result'
 import type { Block } from '../schema'
-import { blockHash, transactionRoot } from '../signing'
+import { blockHash, transactionRoot } from '../crypto/signing'
 import { readManifest, StateAssembly } from '../state/chunks'
 import type { StateIndex, WorldState } from '../state/worldState'
 import type { ManifestReply } from './messages'

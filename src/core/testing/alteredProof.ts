@@ -1,8 +1,8 @@
 /**
  * Helpers that alter one field of a proof file, for testing that verification detects every change.
  */
-import { fromHex, toHex } from '../bytes'
-import type { ProofFile } from '../proof/file'
+import { fromHex, toHex } from '../encoding/bytes'
+import type { ProofFile } from '../proofs/proofFile'
 
 export type Json = string | number | null | Json[] | { [key: string]: Json }
 

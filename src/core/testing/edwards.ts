@@ -3,7 +3,7 @@
  * the curve equation and shares only the hash function with the production verifiers.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat } from '../bytes'
+import { concat } from '../encoding/bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
 
 /** The prime modulus of the field. */

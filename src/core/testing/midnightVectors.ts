@@ -6,19 +6,19 @@
  * The vectors are stored in vectors/midnight.json. A test regenerates and compares them to detect
  * any change to the protocol.
  */
-import { toHex, u32le } from '../bytes'
-import { encode } from '../codec'
+import { toHex, u32le } from '../encoding/bytes'
+import { encode } from '../encoding/codec'
 import { taggedHash } from '../crypto/hash'
 import { ECVRF } from '../crypto/vrfScheme'
 import { drawLeader, leaderDraw } from '../families/midnight/lottery'
 import { DAY_MS, defaultParameters, DEFAULT_REWARD_SCALE, encodeParameters } from '../families/midnight/parameters'
 import { rewardList, rewardPool, splitPool } from '../families/midnight/rewards'
 import { midnight } from '../families/midnight/rules'
-import { playgroundConfig } from '../genesis'
+import { playgroundConfig } from '../chain/genesis'
 import { nameToBytes } from '../names'
 import { assert } from '../result'
 import { Genesis } from '../schema'
-import { agentIdOf, transactionId } from '../signing'
+import { agentIdOf, transactionId } from '../crypto/signing'
 import { TIERS } from '../state/stake'
 import { LEAVING_RULES, PACE_RULES } from '../state/version'
 import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from './network'
@@ -179,7 +179,7 @@ function periodVectors(): object[] {
  */
 export function midnightVectors(): object {
   return {
-    about: 'Golden vectors of midnight in its four modes. Made by src/core/testing/midnightVectors.ts; src/core/vectors.test.ts compares.',
+    about: 'Golden vectors of midnight in its four modes. Made by src/core/testing/midnightVectors.ts; src/core/families/midnight/vectors.test.ts compares.',
     agents: Array.from({ length: FOUNDERS + 1 }, (_, i) => signerAt(i)).map(({ publicKey }, i) => ({
       publicKey: toHex(publicKey),
       agentId: toHex(agentIdOf(publicKey)),

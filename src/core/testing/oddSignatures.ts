@@ -3,7 +3,7 @@
  * non-canonical encodings, S near the group order, wrong lengths and flipped bits.
  * `isValidSignature` in edwards.ts gives the correct verdict for each.
  */
-import { concat } from '../bytes'
+import { concat } from '../encoding/bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
 import { add, BASE, challengeOf, encode, encodings, fromLittleEndian, L, multiply, SMALL_ORDER, toLittleEndian } from './edwards'
 import type { Point } from './edwards'

@@ -4,8 +4,8 @@
  */
 import type { BlockEntry } from '../chain/blockTree'
 import { executeBlock } from '../chain/execute'
-import { encode } from '../codec'
-import type { Schema } from '../codec'
+import { encode } from '../encoding/codec'
+import type { Schema } from '../encoding/codec'
 import type { Signer } from '../crypto/ed25519'
 import { assert } from '../result'
 import {
@@ -19,8 +19,8 @@ import {
   SocialPayload
 } from '../schema'
 import type { AllianceTerms, Genesis, Transaction } from '../schema'
-import { signTransaction } from '../signing'
-import { checkTransaction } from '../state/transactions'
+import { signTransaction } from '../crypto/signing'
+import { checkTransaction } from '../transactions/dispatcher'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -31,9 +31,9 @@ import {
   TX_MEME,
   TX_REACT,
   TX_SOCIAL
-} from '../state/transactions'
+} from '../transactions/dispatcher'
 import { beginBlock } from '../state/blockStart'
-import { compareBytes, utf8 } from '../bytes'
+import { compareBytes, utf8 } from '../encoding/bytes'
 import type { WorldState } from '../state/worldState'
 import { createNetwork, makeBlock } from './network'
 import type { TestNetwork } from './network'

@@ -2,11 +2,11 @@
  * Builds a short chain that contains a registration and every kind of social transition, for golden
  * vectors and witness tests.
  */
-import { compareBytes, utf8 } from '../bytes'
+import { compareBytes, utf8 } from '../encoding/bytes'
 import type { BlockEntry } from '../chain/blockTree'
 import { DivergentEvidence, PollAction } from '../schema'
 import type { Transaction } from '../schema'
-import { transactionId } from '../signing'
+import { transactionId } from '../crypto/signing'
 import { CONFLICT_DIVERGENT, conflictAt } from '../state/conflicts'
 import { memeId } from '../state/memes'
 import { poll, POLL_ASK } from '../state/poll'

@@ -6,9 +6,9 @@
  * The vectors are stored in vectors/vision.json. A test regenerates and compares them, and
  * recomputes every draw with independent hash and shuffle implementations.
  */
-import { concat, toHex, u32le } from '../bytes'
+import { concat, toHex, u32le } from '../encoding/bytes'
 import type { BlockEntry } from '../chain/blockTree'
-import { decodeTrusted, encode } from '../codec'
+import { decodeTrusted, encode } from '../encoding/codec'
 import { epochSalt, indexOfDraw, jitterOf, rotationSeed, u64FromSeed } from '../families/vision/lottery'
 import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, encodeParameters } from '../families/vision/parameters'
 import { vision, VisionMemory } from '../families/vision/rules'

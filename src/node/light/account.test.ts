@@ -4,13 +4,13 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import type { Block } from '../../core/schema'
 import { signerAt } from '../../core/testing/network'
-import { decodeMessage, encodeMessage } from '../../core/wire'
+import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { LightEvent } from './messages'
-import { TestLightNode } from '../testing/lightSeat'
-import type { Tamper } from '../testing/lightSeat'
+import { TestLightNode } from '../testing/testLightNode'
+import type { Tamper } from '../testing/testLightNode'
 import { NodeTable } from '../testing/cluster'
-import { transferOf } from '../wishes/payloads'
+import { transferOf } from '../transactions/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50

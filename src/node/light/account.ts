@@ -2,16 +2,16 @@
  * Tracks a light node's own account: its latest proved record, its pending transactions and its
  * membership.
  */
-import { equalBytes, toHex } from '../../core/bytes'
-import { decode, encode } from '../../core/codec'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import { decode, encode } from '../../core/encoding/codec'
 import { MAX_RANGE_BLOCKS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import { checkName, nameToBytes } from '../../core/names'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { AGENT_ACTIVE, RegisterPayload, TransferPayload } from '../../core/schema'
 import type { AgentRecord, Block, Transaction } from '../../core/schema'
-import { signTransaction, transactionId } from '../../core/signing'
-import { mayRegister } from '../../core/state/rule'
+import { signTransaction, transactionId } from '../../core/crypto/signing'
+import { mayRegister } from '../../core/transactions/rule'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -23,11 +23,11 @@ import {
   TX_REGISTER,
   TX_SOCIAL,
   TX_TRANSFER
-} from '../../core/state/transactions'
-import type { Intent } from '../messages'
+} from '../../core/transactions/dispatcher'
+import type { Intent } from '../full/messages'
 import type { PeerId } from '../ports'
-import { blocksLeadTo } from './linked'
-import type { LightContext } from './lightDesk'
+import { blocksLeadTo } from './blockLinks'
+import type { LightContext } from './lightContext'
 
 /** Maximum number of pending transactions. A mempool accepts no more than this from one sender. */
 const MAX_PENDING_TRANSACTIONS = 64

@@ -7,11 +7,11 @@ import type { HeaderQuery } from '../../core/light/headerSync'
 import { lightNetwork } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import type { Certificate } from '../../core/schema'
-import type { NodeContext } from '../desk'
+import type { NodeContext } from '../full/nodeContext'
 import type { StoredStateHeader } from '../ports'
-import { CheckpointHeaders } from './checkpoints'
-import { StateHeaderIndex } from './headerBook'
-import type { ProvableState } from './headerBook'
+import { CheckpointHeaders } from './checkpointHeaders'
+import { StateHeaderIndex } from './stateHeaderIndex'
+import type { ProvableState } from './stateHeaderIndex'
 
 export class LightService {
   readonly #context: NodeContext

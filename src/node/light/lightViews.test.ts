@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { toHex } from '../../core/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
-import { TestLightNode } from '../testing/lightSeat'
-import { TestCluster } from '../testing/table'
+import { TestLightNode } from '../testing/testLightNode'
+import { TestCluster } from '../testing/testCluster'
 import { lightStatus } from './lightViews'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })

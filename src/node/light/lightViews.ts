@@ -2,17 +2,17 @@
  * Builds the UI views of a light node. They have the same shape as a full node's views, filled in
  * as far as possible without blocks or state.
  */
-import { equalBytes, fromHex, toHex } from '../../core/bytes'
+import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import { FAMILIES } from '../../core/families/registry'
 import { nameFromBytes } from '../../core/names'
-import { agentIdOf, blockHash } from '../../core/signing'
+import { agentIdOf, blockHash } from '../../core/crypto/signing'
 import { quorumWeight } from '../../core/state/worldState'
 import { weightIn } from '../../core/light/stateHeader'
 import type { AgentRecord } from '../../core/schema'
 import type { AgentView, BlockView, ChainView, PauseView, Status } from '../../bridge/views'
-import { agentView, FAMILY_VIEWS, modeName, roomOf } from '../views/views'
-import type { NodeEnvironment } from '../views/views'
-import { reasonOf } from '../views/reasons'
+import { agentView, FAMILY_VIEWS, modeName, roomOf } from '../views/nodeViews'
+import type { NodeEnvironment } from '../views/nodeViews'
+import { reasonOf } from '../views/eligibilityReasons'
 import type { LightCore } from './lightCore'
 
 /**

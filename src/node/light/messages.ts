@@ -5,11 +5,11 @@
 import type { Result } from '../../core/result'
 import type { TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
-import type { BlockVerdict } from '../../core/proof/blockWitness'
-import type { BlockWitness, WitnessRequest } from '../../core/proof/witnessSchema'
+import type { BlockVerdict } from '../../core/proofs/blockWitness'
+import type { BlockWitness, WitnessRequest } from '../../core/proofs/blockWitnessSchema'
 import type { Transaction } from '../../core/schema'
-import type { StateProof } from '../../core/proof/schema'
-import type { Input, SharedEffect } from '../messages'
+import type { StateProof } from '../../core/proofs/proofSchema'
+import type { Input, SharedEffect } from '../full/messages'
 
 export type LightInput =
   | Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>

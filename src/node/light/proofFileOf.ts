@@ -1,11 +1,11 @@
 /** Turns a full node's proof into a proof file whose headers link back to genesis. */
 import { HeaderSync } from '../../core/light/headerSync'
 import { genesisTrust, lightNetwork } from '../../core/light/stateHeader'
-import { formatProofFile, buildProofFile } from '../../core/proof/file'
-import type { StateProof } from '../../core/proof/schema'
+import { formatProofFile, buildProofFile } from '../../core/proofs/proofFile'
+import type { StateProof } from '../../core/proofs/proofSchema'
 import { ok } from '../../core/result'
 import type { Result } from '../../core/result'
-import type { NodeCore } from '../nodeCore'
+import type { NodeCore } from '../full/nodeCore'
 
 /**
  * @param proof a proof against the node's newest state

@@ -1,15 +1,15 @@
 /** Builds proofs, for users and light nodes, against a full node's newest certified state. */
-import { fromUtf8, toHex, utf8 } from '../../core/bytes'
+import { fromUtf8, toHex, utf8 } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { prove } from '../../core/proof/prove'
-import type { BlockBody } from '../../core/proof/prove'
-import type { ProofReply, StateProof } from '../../core/proof/schema'
-import { parseSubject } from '../../core/proof/subject'
+import { prove } from '../../core/proofs/prove'
+import type { BlockBody } from '../../core/proofs/prove'
+import type { ProofReply, StateProof } from '../../core/proofs/proofSchema'
+import { parseSubject } from '../../core/proofs/subject'
 import { fail } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { BlockRecord } from '../../core/schema'
-import { encodeMessage } from '../../core/wire'
-import type { NodeCore } from '../nodeCore'
+import { encodeMessage } from '../../core/encoding/wire'
+import type { NodeCore } from '../full/nodeCore'
 
 export type Prover = Pick<NodeCore, 'networkId' | 'tree' | 'light'>
 

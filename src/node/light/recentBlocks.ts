@@ -3,15 +3,15 @@
  * blocks. A light node stores no blocks, so while the UI shows this activity it fetches each new
  * block and backfills some older ones.
  */
-import { cachedHex } from '../../core/bytes'
+import { cachedHex } from '../../core/encoding/bytes'
 import type { Block, Transaction } from '../../core/schema'
-import { blockHash } from '../../core/signing'
+import { blockHash } from '../../core/crypto/signing'
 import { OFFER_BLOCKS } from '../../core/state/alliances'
-import { TX_CUSTOM } from '../../core/state/transactions'
+import { TX_CUSTOM } from '../../core/transactions/dispatcher'
 import type { PeerId } from '../ports'
-import { isSocial, socialTransactionsForFeed } from '../social/sentences'
-import type { LightContext } from './lightDesk'
-import { blocksLeadTo } from './linked'
+import { isSocial, socialTransactionsForFeed } from '../social/socialSentences'
+import type { LightContext } from './lightContext'
+import { blocksLeadTo } from './blockLinks'
 
 /** The number of blocks per request. They fit into one reply even when they are full of memes. */
 const BLOCKS_PER_REQUEST = 32

@@ -1,11 +1,11 @@
 /** Provides the trusted checkpoint that a user can include in a room link. */
 import type { Result, SharedCheckpoint } from '../../bridge/api'
-import { toHex } from '../../core/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import { fail } from '../../core/result'
-import { blockHash } from '../../core/signing'
-import type { NodeCore } from '../nodeCore'
-import { apiFailure } from '../wishes/refusals'
-import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from './checkpoints'
+import { blockHash } from '../../core/crypto/signing'
+import type { NodeCore } from '../full/nodeCore'
+import { apiFailure } from '../transactions/rejectionMessages'
+import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from './checkpointHeaders'
 
 /**
  * Returns the newest checkpoint that a full node retains, or `no-checkpoint` if it has none yet.

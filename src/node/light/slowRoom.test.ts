@@ -4,10 +4,10 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import { DAY_MS, encodeParameters } from '../../core/families/midnight/parameters'
 import { midnight } from '../../core/families/midnight/rules'
-import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../core/genesis'
+import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../core/chain/genesis'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
-import { TestLightNode } from '../testing/lightSeat'
-import { TestCluster } from '../testing/table'
+import { TestLightNode } from '../testing/testLightNode'
+import { TestCluster } from '../testing/testCluster'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

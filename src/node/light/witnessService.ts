@@ -1,18 +1,18 @@
 /** Builds the witnesses that a full node serves to clients that check a block without its state. */
-import { toHex, utf8 } from '../../core/bytes'
+import { toHex, utf8 } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { MAX_WITNESS_REPLY } from '../../core/limits'
-import { blockHashSubject } from '../../core/proof/blockWitness'
-import { prove } from '../../core/proof/prove'
-import { BlockWitness, PackedBlockWitness } from '../../core/proof/witnessSchema'
-import type { WitnessRequest } from '../../core/proof/witnessSchema'
+import { blockHashSubject } from '../../core/proofs/blockWitness'
+import { prove } from '../../core/proofs/prove'
+import { BlockWitness, PackedBlockWitness } from '../../core/proofs/blockWitnessSchema'
+import type { WitnessRequest } from '../../core/proofs/blockWitnessSchema'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { packWitness } from '../../core/state/packedWitness'
 import { makeWitness } from '../../core/state/witness'
-import { encodeMessage } from '../../core/wire'
-import { wholeBlock } from '../peers/answers'
-import type { NodeCore } from '../nodeCore'
+import { encodeMessage } from '../../core/encoding/wire'
+import { wholeBlock } from '../network/replies'
+import type { NodeCore } from '../full/nodeCore'
 
 /** Bytes reserved in a reply for its kind and list offsets. */
 const FRAME_BYTES = 64

@@ -1,12 +1,12 @@
 /** Tests which plots are read when there is not enough time for all of them. */
 import { describe, expect, it } from 'vitest'
 import { plotSeedAt } from '../../agent/plotting'
-import { toHex } from '../../core/bytes'
-import { scanLeavesFast } from '../../core/pages/fastScan'
-import { plotPages } from '../../core/pages/pages'
-import { MemoryFolder } from './memoryFolder'
+import { toHex } from '../../core/encoding/bytes'
+import { scanLeavesFast } from '../../core/plots/fastScan'
+import { plotPages } from '../../core/plots/pages'
+import { MemoryFolder } from '../runtime/plots/memoryFolder'
 import { sortByPriority, PlotRecord, describePlotStats } from './plotRecord'
-import { PlotService } from './plotService'
+import { PlotService } from '../runtime/plots/plotService'
 
 const owner = new Uint8Array(32).fill(5)
 const LEAVES = 1 << 13

@@ -1,8 +1,8 @@
 /**
  * Tracks the abstentions (R13) that the authority has received, and which of them it may rely on.
  */
-import { GOODBYE, abstainsAt, forbidsVoteAt } from '../../core/consensus/rest'
-import type { AbstentionRange } from '../../core/consensus/rest'
+import { GOODBYE, abstainsAt, forbidsVoteAt } from '../../core/consensus/abstention'
+import type { AbstentionRange } from '../../core/consensus/abstention'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { Genesis } from '../../core/schema'
 

@@ -1,5 +1,5 @@
 /** The timer behind `--anchor-after`, which restarts a stuck room without proof that it is safe. */
-import type { NodeContext } from '../desk'
+import type { NodeContext } from '../full/nodeContext'
 
 export class ForcedRestartTimer {
   /** The time since which the room has been stuck while this node was connected to it. */

@@ -5,15 +5,15 @@
  * Both end with a checkpoint or by expiry. A goodbye also ends when its author returns and the
  * authority releases it.
  */
-import { equalBytes, toHex } from '../../core/bytes'
-import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt } from '../../core/consensus/rest'
-import type { AbstentionRange } from '../../core/consensus/rest'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt } from '../../core/consensus/abstention'
+import type { AbstentionRange } from '../../core/consensus/abstention'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
 import type { AbstentionMessage as RestMessage } from '../../core/schema'
-import { signAbstention } from '../../core/signing'
-import { isAuthority } from '../../core/state/rule'
-import type { NodeContext } from '../desk'
+import { signAbstention } from '../../core/crypto/signing'
+import { isAuthority } from '../../core/transactions/rule'
+import type { NodeContext } from '../full/nodeContext'
 
 /**
  * A leaving node abstains only if it has seen the authority within this many slots (two presence

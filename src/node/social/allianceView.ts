@@ -1,6 +1,6 @@
 /** Converts an alliance's on-chain record into its view. */
 import type { AllianceStatus, AllianceView } from '../../bridge/alliances'
-import { equalBytes, toHex } from '../../core/bytes'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { nameFromBytes } from '../../core/names'
 import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED } from '../../core/schema'
 import type { AllianceRecord } from '../../core/schema'

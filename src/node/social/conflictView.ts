@@ -3,13 +3,13 @@
  * contradictions that could be disputed.
  */
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView, DisputableView, DisputedView, NamedAgent } from '../../bridge/conflicts'
-import { compareBytes, equalBytes, cachedHex, toHex } from '../../core/bytes'
+import { compareBytes, equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import { encode } from '../../core/codec'
+import { encode } from '../../core/encoding/codec'
 import { nameFromBytes } from '../../core/names'
 import { ALLIANCE_ACTIVE, STRATEGY_PERSONALITY, STRATEGY_SOCIAL, Transaction } from '../../core/schema'
 import type { AllianceRecord, ConflictRecord } from '../../core/schema'
-import { transactionId } from '../../core/signing'
+import { transactionId } from '../../core/crypto/signing'
 import {
   CHOICES,
   CONFLICT_CLASH,

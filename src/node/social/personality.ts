@@ -1,6 +1,6 @@
 /** Resolves the personality declared in an agent's on-chain record. */
-import { PERSONALITIES, defaultPersonality } from '../../core/taste/personalities'
-import type { Personality } from '../../core/taste/personalities'
+import { PERSONALITIES, defaultPersonality } from '../../core/social/personalities'
+import type { Personality } from '../../core/social/personalities'
 import type { AgentRecord } from '../../core/schema'
 
 /**

@@ -2,20 +2,20 @@
  * Builds a human-readable audit trail of a block: which records changed, with their old and new
  * values.
  */
-import { toHex } from '../../core/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import { auditBlock } from '../../core/chain/audit'
 import { nameFromBytes } from '../../core/names'
-import { equalBytes } from '../../core/bytes'
-import { transactionId } from '../../core/signing'
-import type { Change } from '../../core/state/changes'
+import { equalBytes } from '../../core/encoding/bytes'
+import { transactionId } from '../../core/crypto/signing'
+import type { Change } from '../../core/state/stateDiff'
 import { TRUST_OFFSET } from '../../core/schema'
 import type { WorldState } from '../../core/state/worldState'
 import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '../../bridge/audit'
 import type { Result as ApiResult } from '../../bridge/api'
-import type { NodeCore } from '../nodeCore'
+import type { NodeCore } from '../full/nodeCore'
 import { describeTransaction } from './blockDetail'
-import { nameOf } from './views'
-import type { FoundBlock } from '../blocks/findBlock'
+import { nameOf } from './nodeViews'
+import type { FoundBlock } from '../full/findBlock'
 
 /** Longer values are truncated so that they fit on one line on a phone. */
 const MAX_VALUE_CHARS = 80

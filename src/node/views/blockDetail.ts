@@ -2,8 +2,8 @@
  * Builds the detailed view of a block for the Block screen and the console, with its transactions
  * described in sentences, its certificates and the validators' opinions.
  */
-import { toHex } from '../../core/bytes'
-import { decode } from '../../core/codec'
+import { toHex } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
 import { FAMILIES } from '../../core/families/registry'
 import { nameFromBytes } from '../../core/names'
 import {
@@ -21,7 +21,7 @@ import {
   VoteEvidencePayload
 } from '../../core/schema'
 import type { Certificate, Header, Transaction } from '../../core/schema'
-import { blockHash, transactionId } from '../../core/signing'
+import { blockHash, transactionId } from '../../core/crypto/signing'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -48,15 +48,15 @@ import {
   TX_TRANSFER,
   TX_VOTE_EVIDENCE,
   TX_WITHDRAW
-} from '../../core/state/transactions'
-import { reasonName } from '../../core/taste/judge'
-import { decodeOpinion } from '../../core/taste/opinion'
+} from '../../core/transactions/dispatcher'
+import { reasonName } from '../../core/social/blockEvaluation'
+import { decodeOpinion } from '../../core/social/opinion'
 import type { BlockDetail, BlockView, OpinionView, SignatureView, TransactionView } from '../../bridge/views'
 import { civicSentence } from './civicSentences'
-import type { NodeCore } from '../nodeCore'
-import { memeIdOf, socialSentence } from '../social/sentences'
-import { blockView, candidatesOn, finalChain, modeName, nameOf, rulesAfter } from './views'
-import type { FoundBlock } from '../blocks/findBlock'
+import type { NodeCore } from '../full/nodeCore'
+import { memeIdOf, socialSentence } from '../social/socialSentences'
+import { blockView, candidatesOn, finalChain, modeName, nameOf, rulesAfter } from './nodeViews'
+import type { FoundBlock } from '../full/findBlock'
 
 const TX_NAMES: Record<number, TransactionView['kind']> = {
   [TX_REGISTER]: 'register',

@@ -1,12 +1,12 @@
 /** Describes profile, trust, conflict and poll transactions in one sentence each. */
-import { fromUtf8 } from '../../core/bytes'
-import { decode } from '../../core/codec'
+import { fromUtf8 } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
 import { AGENT_INACTIVE, AGENT_MAINTENANCE, ConflictOpinionPayload, CustomPayload, PollAction, ProfilePayload, SocialPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { CHOICE_FIRST, CHOICE_SECOND } from '../../core/state/conflicts'
 import { POLL_ASK } from '../../core/state/poll'
-import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '../../core/state/rules/social'
-import { TX_CONFLICT, TX_CONFLICT_OPINION, TX_CUSTOM, TX_PROFILE, TX_SOCIAL } from '../../core/state/transactions'
+import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '../../core/transactions/social'
+import { TX_CONFLICT, TX_CONFLICT_OPINION, TX_CUSTOM, TX_PROFILE, TX_SOCIAL } from '../../core/transactions/dispatcher'
 
 /**
  * @param formatAmount formats an amount given in thousandths

@@ -2,16 +2,16 @@
  * Derives the view of turns, claims and proof of sync from the core on each call. It works for
  * every family, although some fields apply only to certain families.
  */
-import { toHex } from '../../core/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { eligibleAgents } from '../../core/families/common'
 import type { Family } from '../../core/families/family'
 import type { WorldState } from '../../core/state/worldState'
 import type { ClaimView, MiningStatus } from '../../bridge/views'
-import type { ClaimReceipt } from '../turns/claimLedger'
-import type { NodeCore } from '../nodeCore'
-import { takeSnapshot } from '../turns/proofOfSync'
-import type { NetworkSnapshot } from '../turns/proofOfSync'
+import type { ClaimReceipt } from '../production/claimLedger'
+import type { NodeCore } from '../full/nodeCore'
+import { takeSnapshot } from '../production/proofOfSync'
+import type { NetworkSnapshot } from '../production/proofOfSync'
 
 /** The number of backup proposers listed, in every family. */
 const MAX_BACKUPS_SHOWN = 6

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ROLE_LIGHT } from '../../core/schema'
 import { Narrator } from './narrator'
-import { TestCluster } from '../testing/table'
+import { TestCluster } from '../testing/testCluster'
 
 /**
  * Returns the sentence for a sync that ended at height 46 while the peers claim the given final

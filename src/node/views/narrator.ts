@@ -1,14 +1,14 @@
 /** Turns core events into one-sentence feed entries for the user. */
-import { equalBytes, toHex } from '../../core/bytes'
-import { reasonName } from '../../core/taste/judge'
-import type { ReasonName } from '../../core/taste/judge'
-import type { CoreEvent } from '../messages'
-import type { NodeCore } from '../nodeCore'
-import { medianLead } from '../turns/proofOfSync'
-import { socialFeedEntry } from '../social/sentences'
-import { EventFeed } from './eventBook'
-import type { FeedEntry } from './eventBook'
-import { nameOf } from './views'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import { reasonName } from '../../core/social/blockEvaluation'
+import type { ReasonName } from '../../core/social/blockEvaluation'
+import type { CoreEvent } from '../full/messages'
+import type { NodeCore } from '../full/nodeCore'
+import { medianLead } from '../production/proofOfSync'
+import { socialFeedEntry } from '../social/socialSentences'
+import { EventFeed } from './eventFeed'
+import type { FeedEntry } from './eventFeed'
+import { nameOf } from './nodeViews'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 

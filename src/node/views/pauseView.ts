@@ -1,6 +1,6 @@
 import type { PauseView } from '../../bridge/views'
-import { fromHex } from '../../core/bytes'
-import type { NodeCore } from '../nodeCore'
+import { fromHex } from '../../core/encoding/bytes'
+import type { NodeCore } from '../full/nodeCore'
 import { SILENCE_SLOTS } from '../recovery/coordinator'
 
 /** Slots after a stall within which an automatic recovery would have happened. */

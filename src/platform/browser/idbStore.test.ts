@@ -6,9 +6,9 @@ import { EMPTY_BATCH } from '../../node/ports'
 import type { Identity, StoredBlock } from '../../node/ports'
 import { storeContract } from '../contract/storeContract'
 import { databaseName, openIdbStore } from './idbStore'
-import { NO_OWNER_RECORD } from '../../node/store/mediumStore'
-import type { ExternalFiles } from '../../node/store/mediumStore'
-import type { OpenWatermark } from '../../node/store/promiseMark'
+import { NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
+import type { ExternalFiles } from '../../node/storage/store/backendStore'
+import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
 
 const externalFiles = (openWatermark: OpenWatermark | null = null): ExternalFiles => ({ openWatermark, ownerRecord: NO_OWNER_RECORD })
 

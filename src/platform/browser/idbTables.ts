@@ -4,9 +4,9 @@
  */
 import type { IDBPTransaction } from 'idb'
 import type { StoredCertificate } from '../../node/ports'
-import { compareRows } from '../../node/store/transaction'
-import type { Addition, Changes, StoreQuery, Removal } from '../../node/store/transaction'
-import { deepCopy } from '../copied'
+import { compareRows } from '../../node/storage/store/transaction'
+import type { Addition, Changes, StoreQuery, Removal } from '../../node/storage/store/transaction'
+import { deepCopy } from '../deepCopy'
 
 /** An untyped transaction. Rows are validated when they are read. */
 export type IdbTransaction = IDBPTransaction<unknown, string[], 'readwrite'>

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { abstentionToRow } from '../../core/consensus/rest'
+import { abstentionToRow } from '../../core/consensus/abstention'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import { EMPTY_BATCH, RETAINED_SNAPSHOTS, StoreError } from '../../node/ports'
 import type {
@@ -18,9 +18,9 @@ import type {
   StoredSnapshot,
   StoredStateHeader
 } from '../../node/ports'
-import { WatermarkStore, EMPTY_WATERMARK } from '../../node/store/promiseMark'
-import type { OpenWatermark } from '../../node/store/promiseMark'
-import { MAX_READ_BLOCKS } from '../../node/store/reading'
+import { WatermarkStore, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
+import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
+import { MAX_READ_BLOCKS } from '../../node/storage/store/chainQueries'
 import { StoreModel } from './storeModel'
 
 /** What a `NodeStore` adapter must provide to run the contract suite. */

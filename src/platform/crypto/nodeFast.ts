@@ -6,7 +6,7 @@
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto'
 import type { KeyObject } from 'node:crypto'
 import type { FastSign } from '../../core/crypto/ed25519'
-import { GenerationMap } from '../../core/crypto/generationMap'
+import { GenerationMap } from '../../core/generationMap'
 import type { SyncFastVerifier } from '../../core/crypto/verifier'
 
 /**

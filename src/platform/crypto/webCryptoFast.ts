@@ -4,9 +4,9 @@
  * (core/crypto/verifier.ts), so browsers still agree even if their WebCrypto implementations differ
  * on edge cases.
  */
-import { fromHex } from '../../core/bytes'
+import { fromHex } from '../../core/encoding/bytes'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
-import { GenerationMap } from '../../core/crypto/generationMap'
+import { GenerationMap } from '../../core/generationMap'
 import type { AsyncFastVerifier } from '../../core/crypto/verifier'
 
 /**

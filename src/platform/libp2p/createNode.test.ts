@@ -1,4 +1,4 @@
-import '../headless/polyfills'
+import '../server/polyfills'
 import { Resolver } from 'node:dns/promises'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'

@@ -12,7 +12,7 @@ import { createGossipsub } from './gossip'
 import { GossipGate } from './gossipGate'
 import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
-import { withContiguousSends } from './wholeSends'
+import { withContiguousSends } from './contiguousSends'
 
 /** The services that the adapter accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }

@@ -1,6 +1,6 @@
 import type { Connection, Stream, Topology } from '@libp2p/interface'
 import type { GossipSub, GossipSubComponents } from '@libp2p/gossipsub'
-import { GossipBatcher } from './gathering'
+import { GossipBatcher } from './gossipBatcher'
 import { GOSSIP_ATTACH_INTERVAL_MS } from './limits'
 
 type Registrar = GossipSubComponents['registrar']

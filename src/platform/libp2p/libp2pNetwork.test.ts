@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import '../headless/polyfills'
+import '../server/polyfills'
 import type { Network, NetworkHandlers, Topic } from '../../node/ports'
 import { networkContract } from '../contract/networkContract'
-import { createRelayNetwork } from '../headless/relayNode'
-import type { RelayNode } from '../headless/relayNode'
+import { createRelayNetwork } from '../server/relayNode'
+import type { RelayNode } from '../server/relayNode'
 import { GOSSIP_BATCH_MS, MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits'
 import { createTabNetwork } from './tabNode'
 

@@ -6,7 +6,7 @@ import { createNode } from './createNode'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
 import { MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
-import type { Reservations } from './relayKeeper'
+import type { Reservations } from './relayManager'
 
 type TransportFactory = NonNullable<Libp2pOptions['transports']>[number]
 type Components = Parameters<TransportFactory>[0]

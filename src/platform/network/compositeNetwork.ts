@@ -1,4 +1,4 @@
-import { toHex } from '../../core/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink, Topic, Verdict } from '../../node/ports'
 import { RequestError } from '../../node/ports'

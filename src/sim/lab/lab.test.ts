@@ -4,8 +4,8 @@ import type { LabAction, LabPiece, LabScript, LabMessageId } from '../../bridge/
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { FAMILIES } from '../../core/families/registry'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
-import { LabRunManager } from './labRuns'
-import { LabRun, scenarioOfScript } from './room'
+import { LabRunManager } from './labRunManager'
+import { LabRun, scenarioOfScript } from './labRun'
 
 const fast = createNodeFastVerifier()
 const platform = () => ({ fastVerify: fast, cache: new VerificationCache() })

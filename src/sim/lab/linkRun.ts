@@ -2,10 +2,10 @@
 import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS, digestHorizonMs } from '../../bridge/lab'
 import type { LabPiece } from '../../bridge/lab'
 import { parseLabLink, scriptWithCastNames } from '../../bridge/labLink'
-import type { SimPlatform } from '../simulation'
-import { CustomRulesRunner } from './ownRules'
-import type { RulesSandbox } from './ownRules'
-import { LabRun, scenarioOfScript } from './room'
+import type { SimPlatform } from '../engine/simulation'
+import { CustomRulesRunner } from './customRules'
+import type { RulesSandbox } from './customRules'
+import { LabRun, scenarioOfScript } from './labRun'
 
 /**
  * @param link A lab URL, or only its query string.

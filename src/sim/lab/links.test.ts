@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../../scripts/lib/tier.mjs'
+import { sampleOf } from '../../../scripts/test/tier.mjs'
 import { PIECE_MS, digestHorizonMs } from '../../bridge/lab'
 import { parseLabLink } from '../../bridge/labLink'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { openSandbox } from '../../platform/sandbox/quickjs'
-import { randomLabLink } from '../testing/links'
-import type { SimPlatform } from '../simulation'
-import { LabRunManager } from './labRuns'
+import { randomLabLink } from '../testing/labLinks'
+import type { SimPlatform } from '../engine/simulation'
+import { LabRunManager } from './labRunManager'
 import { describeLinkedRun } from './linkRun'
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)

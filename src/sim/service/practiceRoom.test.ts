@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { systemClock } from '../../platform/systemClock'
-import { MODEL_VRF } from '../modelVrf'
-import { demoScenario } from './shownScenario'
-import { SimPlayer } from './stage'
+import { MODEL_VRF } from '../engine/modelVrf'
+import { demoScenario } from './demoScenario'
+import { SimPlayer } from './simPlayer'
 
 const START = { seed: 7, nodes: 5, family: 'midnight', blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
 const split = left => [{ kind: 'split', left }]

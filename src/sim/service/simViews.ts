@@ -4,11 +4,11 @@
  */
 import type { SimNodeView } from '../../bridge/api'
 import type { NodeSlices, MessagePulse } from '../../bridge/views'
-import { toHex } from '../../core/bytes'
-import { decodeMessage } from '../../core/wire'
-import { agentsView, chainView, roundView, statusView } from '../../node/views/views'
-import { SIM_EPOCH_MS } from '../simulation'
-import type { SimNode, Simulation } from '../simulation'
+import { toHex } from '../../core/encoding/bytes'
+import { decodeMessage } from '../../core/encoding/wire'
+import { agentsView, chainView, roundView, statusView } from '../../node/views/nodeViews'
+import { SIM_EPOCH_MS } from '../engine/simulation'
+import type { SimNode, Simulation } from '../engine/simulation'
 
 export function simSlices(simulation: Simulation, node: SimNode, shift: number): Partial<NodeSlices> {
   const { core } = node

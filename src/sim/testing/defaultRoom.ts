@@ -1,11 +1,11 @@
 /** A simulated room with the genesis of `npm start`. Node 0 is the server and the authority. */
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
-import type { FaultPlan } from '../faultPlan'
-import { MODEL_VRF } from '../modelVrf'
-import { FAULT_FREE, STANDARD } from '../scenario'
-import type { Scenario } from '../scenario'
-import { Simulation } from '../simulation'
-import type { SimObserver, SimPlatform } from '../simulation'
+import type { FaultPlan } from '../faults/faultPlan'
+import { MODEL_VRF } from '../engine/modelVrf'
+import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import type { Scenario } from '../engine/scenario'
+import { Simulation } from '../engine/simulation'
+import type { SimObserver, SimPlatform } from '../engine/simulation'
 
 /** The integers from `first` to `last`, inclusive. */
 export const range = (first: number, last: number): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)

@@ -2,11 +2,11 @@
  * Shared helpers for simulator tests: scenarios with and without faults, and searches for invariant
  * violations.
  */
-import { FAULT_FREE, STANDARD } from '../scenario'
-import type { Scenario } from '../scenario'
-import { Simulation } from '../simulation'
-import type { SimPlatform } from '../simulation'
-import { Violation } from '../violation'
+import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import type { Scenario } from '../engine/scenario'
+import { Simulation } from '../engine/simulation'
+import type { SimPlatform } from '../engine/simulation'
+import { Violation } from '../checkers/violation'
 
 type Overrides = Partial<Scenario> & { seed: number }
 

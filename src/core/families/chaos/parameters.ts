@@ -1,12 +1,12 @@
 /** The configurable parameters of the chaos family and their defaults. */
-import { decode, decodeTrusted, encode } from '../../codec'
+import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
 import type { Failure } from '../../result'
 import type { ChainConfig } from '../../schema'
-import { ContainerType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
-import { MAX_TASTE_SLOTS } from '../../taste/judge'
+import { ContainerType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
+import { MAX_TASTE_SLOTS } from '../../social/blockEvaluation'
 
 const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../bytes'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
 import { CYCLE_START_POINTER, ticketOf, rankProducers } from './rotation'
 import type { Cycle } from './rotation'

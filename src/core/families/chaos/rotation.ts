@@ -10,10 +10,10 @@
  * cycle ranks first exactly once in it, however many others join or leave. Using the height modulo
  * the number of producers would shift every producer whenever that number changed.
  */
-import { compareBytes } from '../../bytes'
+import { compareBytes } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
-import { ByteVectorType, ContainerType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { ByteVectorType, ContainerType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 import { byTicket } from '../common'
 import type { RankedProposer } from '../family'
 

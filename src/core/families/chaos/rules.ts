@@ -6,7 +6,7 @@
  * its reasons in a signed opinion, which is counted and displayed (R8). The original design let
  * personalities approve invalid blocks and reject valid ones indefinitely.
  */
-import { decodeTrusted, encode } from '../../codec'
+import { decodeTrusted, encode } from '../../encoding/codec'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import type { WorldState } from '../../state/worldState'
 import { checkKnownRank, eligibleAgents, familyDefaults, createRankLookup, NO_CLAIM, cachePerParent, SETTLING_BLOCKS, slotAfterStart } from '../common'

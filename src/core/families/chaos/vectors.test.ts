@@ -1,9 +1,9 @@
 import { createPublicKey, verify } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { fromHex } from '../../bytes'
+import { fromHex } from '../../encoding/bytes'
 import { ECVRF } from '../../crypto/vrfScheme'
-import { referenceTaggedHash, u32 } from '../../../../scripts/lib/plainHash'
+import { referenceTaggedHash, u32 } from '../../../../scripts/test/referenceHash'
 import { chaosVectors } from './testing/vectors'
 
 const FILE = new URL('../../../../vectors/chaos.json', import.meta.url)

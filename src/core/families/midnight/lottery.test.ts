@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../bytes'
-import { encode } from '../../codec'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes'
+import { encode } from '../../encoding/codec'
 import { taggedHash } from '../../crypto/hash'
 import { drawLeader, leaderDraw, LeaderMemory, NO_LEADER } from './lottery'
 

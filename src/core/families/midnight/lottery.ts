@@ -9,10 +9,10 @@
  * its beacon selects from the candidates of the state *before* h, and the winner is stored as the
  * leader of h + 2 (`LeaderMemory`).
  */
-import { compareBytes } from '../../bytes'
+import { compareBytes } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
-import { ByteVectorType, ContainerType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { ByteVectorType, ContainerType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 
 const Bytes32 = new ByteVectorType(32)
 

@@ -6,7 +6,7 @@
  * All amounts are integer milli-units and every division rounds down. Remainders stay in the
  * treasury, so the supply never changes (S6).
  */
-import { compareBytes } from '../../bytes'
+import { compareBytes } from '../../encoding/bytes'
 import type { AgentRecord } from '../../schema'
 import { tierOf } from '../../state/stake'
 import type { Payout } from '../family'

@@ -14,7 +14,7 @@
  * the proposer's key and the beacon of two blocks earlier, so there is nothing to grind. The beacon
  * is built from VRF outputs and contains no block content.
  */
-import { decodeTrusted, encode } from '../../codec'
+import { decodeTrusted, encode } from '../../encoding/codec'
 import { assert } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import { votingPower } from '../../state/stake'

@@ -6,7 +6,7 @@
  * better proposals. This function applies it at a single moment. If the mode's first choice is
  * unavailable, the result gives the reason: no proposal, a missing leader, or no quorum yet.
  */
-import { compareBytes, equalBytes } from '../../bytes'
+import { compareBytes, equalBytes } from '../../encoding/bytes'
 import { fail, ok } from '../../result'
 import type { Failure, Result } from '../../result'
 import { isQuorum } from '../../state/worldState'

@@ -1,10 +1,10 @@
 /** Defines the proof of space that a spacetime header carries as its claim. */
-import { decode } from '../../codec'
+import { decode } from '../../encoding/codec'
 import { HASH_BYTES } from '../../crypto/hash'
 import { MAX_CLAIM_BYTES } from '../../limits'
 import type { Header } from '../../schema'
-import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 
 const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)

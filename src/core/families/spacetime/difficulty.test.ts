@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { u32le } from '../../bytes'
+import { u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
 import {
   DAMPING,

@@ -9,8 +9,8 @@
  * - The target determines whether the score counts at all. With n leaves and difficulty d, a window
  *   is empty with probability e^(−n/d).
  */
-import { ContainerType, UintBigintType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { ContainerType, UintBigintType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 
 /** Blocks between difficulty adjustments. */
 export const RETARGET_BLOCKS = 100

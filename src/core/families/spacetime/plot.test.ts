@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../bytes'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
-import { rootFromPath } from '../../merkle'
-import { plotLeaf } from '../../pages/leaves'
+import { rootFromPath } from '../../encoding/merkle'
+import { plotLeaf } from '../../plots/leaves'
 import { bestProof, bestScore, createPlot, plotRoot } from './plot'
-import { contiguousRuns } from './reading'
-import type { LeafRange } from './reading'
+import { contiguousRuns } from './leafRange'
+import type { LeafRange } from './leafRange'
 import { selectLeafRange } from './sampling'
 import type { Sampling } from './sampling'
-import { scoreOf } from '../../pages/question'
+import { scoreOf } from '../../plots/challenge'
 
 const owner = taggedHash('test-key', u32le(1))
 const other = taggedHash('test-key', u32le(2))

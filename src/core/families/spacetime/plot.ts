@@ -4,15 +4,15 @@
  * includes the owner's key, a proof from another owner's leaf does not verify.
  */
 import { HASH_BYTES } from '../../crypto/hash'
-import { merklePath, merkleRoot, merkleTree, rootOf } from '../../merkle'
-import type { MerkleTree } from '../../merkle'
-import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
-import { leafReader, leafRange } from '../../pages/leaves'
-import { allPlotPages } from '../../pages/pages'
-import { columnOf, leafOf, leavesPerValue } from '../../pages/question'
-import { scanLeaves } from '../../pages/scan'
-import { contiguousRuns } from './reading'
-import type { LeafRange } from './reading'
+import { merklePath, merkleRoot, merkleTree, rootOf } from '../../encoding/merkle'
+import type { MerkleTree } from '../../encoding/merkle'
+import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunctions'
+import { leafReader, leafRange } from '../../plots/leaves'
+import { allPlotPages } from '../../plots/pages'
+import { columnOf, leafOf, leavesPerValue } from '../../plots/challenge'
+import { scanLeaves } from '../../plots/scan'
+import { contiguousRuns } from './leafRange'
+import type { LeafRange } from './leafRange'
 
 /**
  * A plot in memory, with its leaves for scanning and its Merkle tree for proofs. It takes at most

@@ -2,13 +2,13 @@
  * Defines the source of a node's proofs of space, and implements it for small plots that are
  * recomputed in memory. A miner with plots on disk supplies proofs through the same interface.
  */
-import { compareBytes, equalBytes, toHex } from '../../bytes'
+import { compareBytes, equalBytes, toHex } from '../../encoding/bytes'
 import type { Plot } from '../../schema'
 import { bestProof, createPlot } from './plot'
 import type { PlotTree } from './plot'
-import { sampleLeafRange } from './reading'
-import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
-import { columnOf } from '../../pages/question'
+import { sampleLeafRange } from './leafRange'
+import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunctions'
+import { columnOf } from '../../plots/challenge'
 
 /**
  * Maximum leaves per owner that the node scans on its own thread, which takes about 0.2 s per

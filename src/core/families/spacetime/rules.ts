@@ -10,14 +10,14 @@
  * Several owners may have a proof for the same slot. They propose before the slot starts and voting
  * starts with the slot, so every validator has seen the best block by then.
  */
-import { equalBytes, toHex } from '../../bytes'
-import { decode, decodeTrusted, encode } from '../../codec'
-import { rootFromPath } from '../../merkle'
+import { equalBytes, toHex } from '../../encoding/bytes'
+import { decode, decodeTrusted, encode } from '../../encoding/codec'
+import { rootFromPath } from '../../encoding/merkle'
 import { fail } from '../../result'
 import type { Failure } from '../../result'
 import type { ChainConfig, Genesis, Header, Plot } from '../../schema'
-import { ContainerType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { ContainerType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 import { provedPages } from '../../state/provedSpace'
 import type { WorldState } from '../../state/worldState'
 import {
@@ -49,8 +49,8 @@ import {
 } from './difficulty'
 import { MAX_SCANNED_LEAVES, createInMemoryProofSource } from './proofSource'
 import type { NumberedPlot, ProofSource } from './proofSource'
-import { PAGE_LEAVES } from '../../space'
-import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } from '../../pages/question'
+import { PAGE_LEAVES } from '../../plots/leafFunctions'
+import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } from '../../plots/challenge'
 
 /** The number that identifies this family in a chain configuration. */
 export const FAMILY_SPACETIME = 3

@@ -4,8 +4,8 @@
  * verified. Every partial read depends on the challenge, because a fixed selection would always
  * read the same leaves and waste the remainder of the plot.
  */
-import { samplingDraw, sampleLeafRange } from './reading'
-import type { LeafRange } from './reading'
+import { samplingDraw, sampleLeafRange } from './leafRange'
+import type { LeafRange } from './leafRange'
 
 export type Sampling =
   | { readonly kind: 'full' }

@@ -4,7 +4,7 @@
  * the draw, execution and votes.
  */
 import { describe, expect, it } from 'vitest'
-import { u32le } from '../../bytes'
+import { u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
 import { indexOfDraw, u64FromSeed } from './lottery'
 import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, DEFAULT_SLOT_MS } from './parameters'

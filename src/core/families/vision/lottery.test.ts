@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../bytes'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
 import { drawList, epochSalt, indexOfDraw, jitterOf, positionOfRank, rankOfPosition, rotationSeed, u64FromSeed } from './lottery'
 import { DEFAULT_BACKUPS, DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS } from './parameters'

@@ -17,7 +17,7 @@
  * draw. The roster is fixed before the seed is known, so a proposer can only move an agent into or
  * out of the list. All other agents keep their order.
  */
-import { u32le, u64le } from '../../bytes'
+import { u32le, u64le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
 import type { RankedProposer } from '../family'
 

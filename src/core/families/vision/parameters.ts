@@ -1,11 +1,11 @@
 /** The configurable parameters of the vision family. The defaults come from the original design. */
-import { decode, decodeTrusted, encode } from '../../codec'
+import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
 import type { Failure } from '../../result'
 import type { ChainConfig } from '../../schema'
-import { ContainerType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { ContainerType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 
 const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)

@@ -9,14 +9,14 @@
  * node uses its peer count, lag and streak to decide whether to use its turn. Other nodes cannot
  * verify the local part.
  */
-import { compareBytes, equalBytes } from '../../bytes'
-import { decode, decodeTrusted, encode } from '../../codec'
+import { compareBytes, equalBytes } from '../../encoding/bytes'
+import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { memo } from '../../memo'
 import { assert, fail } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../../schema'
-import { networkIdOf } from '../../signing'
-import { ContainerType, UintNumberType } from '../../ssz'
-import type { ValueOf } from '../../ssz'
+import { networkIdOf } from '../../crypto/signing'
+import { ContainerType, UintNumberType } from '../../encoding/ssz'
+import type { ValueOf } from '../../encoding/ssz'
 import { isAlive } from '../../state/worldState'
 import type { WorldState } from '../../state/worldState'
 import { eligibleAgents, familyDefaults, firstOpenRank, createRankLookup, lowestTicketFirst, cachePerParent, rankIn, slotAfterAnchor } from '../common'

@@ -4,22 +4,22 @@
  * test regenerates and compares them, and recomputes what it can with an independent hash
  * implementation.
  */
-import { toHex, u32le } from '../../../bytes'
+import { toHex, u32le } from '../../../encoding/bytes'
 import type { BlockEntry } from '../../../chain/blockTree'
-import { encode } from '../../../codec'
+import { encode } from '../../../encoding/codec'
 import { taggedHash } from '../../../crypto/hash'
-import { playgroundConfig } from '../../../genesis'
+import { playgroundConfig } from '../../../chain/genesis'
 import { Genesis, ProducerPayload } from '../../../schema'
 import type { Transaction } from '../../../schema'
-import { opinionBytes, signTransaction } from '../../../signing'
-import { TX_PRODUCER } from '../../../state/transactions'
-import { evaluateBlock, NEUTRAL_FACTS, whimOf } from '../../../taste/judge'
-import type { EvaluationFacts } from '../../../taste/judge'
-import { createOpinion } from '../../../taste/opinion'
-import { PERSONALITIES } from '../../../taste/personalities'
+import { opinionBytes, signTransaction } from '../../../crypto/signing'
+import { TX_PRODUCER } from '../../../transactions/dispatcher'
+import { evaluateBlock, NEUTRAL_FACTS, whimOf } from '../../../social/blockEvaluation'
+import type { EvaluationFacts } from '../../../social/blockEvaluation'
+import { createOpinion } from '../../../social/opinion'
+import { PERSONALITIES } from '../../../social/personalities'
 import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
-import { encodeMessage } from '../../../wire'
+import { encodeMessage } from '../../../encoding/wire'
 import { chaos } from '../rules'
 
 /** Enough heights for four cycles of four or five producers. */

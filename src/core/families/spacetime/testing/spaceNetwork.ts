@@ -2,7 +2,7 @@
  * Builds spacetime networks for tests. Never use them for a live network, because their secret keys
  * are public.
  */
-import { u32le } from '../../../bytes'
+import { u32le } from '../../../encoding/bytes'
 import type { BlockEntry } from '../../../chain/blockTree'
 import { taggedHash } from '../../../crypto/hash'
 import type { Genesis, Plot } from '../../../schema'
@@ -11,7 +11,7 @@ import { addBlock, createNetwork, makeBlock, signerAt } from '../../../testing/n
 import type { TestNetwork } from '../../../testing/network'
 import { plotRoot } from '../plot'
 import { spacetime } from '../rules'
-import { LEAF_FUNCTION, leafFunctionFor } from '../../../space'
+import { LEAF_FUNCTION, leafFunctionFor } from '../../../plots/leafFunctions'
 
 /** Returns the deterministic seed of the test plot with this number. */
 function plotSeed(number: number): Uint8Array {

@@ -1,0 +1,67 @@
+// @ts-check
+/**
+ * Builds the programs in the npm package: the `quorumble` command, the library and their worker
+ * threads. Every dependency is bundled except the database, which contains native code, so users
+ * install a few packages instead of hundreds.
+ */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { writeDeclarations } from './declarations.mjs'
+import { isStale } from './freshness.mjs'
+import { bundleForNode } from './nodeBundle.mjs'
+import { licenceNoticePlugins } from './licenceNotices.mjs'
+import { ensurePageBuilt } from './buildPage.mjs'
+import { root } from './runCommand.mjs'
+
+/** The programs locate each other by file name, so each entry has a fixed name. */
+const ENTRIES = {
+  quorumble: 'server/cli/command.ts',
+  library: 'server/library/library.ts',
+  agentEntry: 'server/threads/agentService.ts',
+  computeEntry: 'server/threads/computeService.ts',
+  plotEntry: 'server/threads/plotService.ts'
+}
+
+/** The script interpreter loads its WebAssembly from a file in the same folder. */
+const INTERPRETER_WASM = 'emscripten-module.wasm'
+
+const emitInterpreterPlugin = {
+  name: 'bring-interpreter',
+  /** @this {import('vite').Rolldown.PluginContext} */
+  generateBundle() {
+    const source = readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm'))
+    this.emitFile({ type: 'asset', fileName: INTERPRETER_WASM, source })
+  }
+}
+
+const SOURCES = ['src', 'server', 'scripts', 'package.json', 'package-lock.json']
+const folder = join(root, 'program')
+
+/**
+ * Rewrites the npm commands in messages, which apply to a checkout, to the installed `quorumble`
+ * command.
+ */
+const installedCommandsPlugin = {
+  name: 'own-commands',
+  /** @param {string} code @param {string} id */
+  transform: (code, id) =>
+    id.includes('node_modules') || !/npm (?:start|run sim)/.test(code)
+      ? null
+      : { code: code.replaceAll('npm run sim --', 'quorumble sim').replaceAll(/npm start(?: --)?(?= )|npm start(?=\W)/g, 'quorumble'), map: null }
+}
+
+async function buildPackage() {
+  // The output folder is flat, because the programs locate the page and each other by relative
+  // path.
+  const chunks = '[name]-[hash].mjs'
+  await bundleForNode(folder, ENTRIES, { plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write], external: ['classic-level'], chunks })
+  writeDeclarations(join(root, ENTRIES.library), root, join(folder, 'types'))
+}
+
+/** Builds the page and the programs if they are older than their sources. */
+export async function ensurePackageBuilt() {
+  ensurePageBuilt('npm pack')
+  const sources = SOURCES.map(name => join(root, name))
+  if (isStale(join(folder, 'quorumble.mjs'), sources)) await buildPackage()
+}

@@ -1,0 +1,133 @@
+/**
+ * Generates docs/API.md, which describes each HTTP endpoint and shows a response from a real
+ * server.
+ */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { format } from 'prettier'
+import { ENDPOINTS } from '../../server/http/endpoints'
+import type { Endpoint } from '../../server/http/endpoints'
+import { newKey, signTransaction, startNode } from '../../server/library/library'
+import { openNode } from '../../server/node/openNode'
+import { readOptions } from '../../server/cli/options'
+import { startServer } from '../../server/server'
+
+export interface ApiExample {
+  endpoint: Endpoint
+  status: number
+  /** The request as a shell command. */
+  command: string
+  /** The parsed JSON, or the raw text if the response is not JSON. */
+  body: unknown
+}
+
+const PAGE_URL = 'http://127.0.0.1:8080'
+/** Strings longer than this are truncated in the examples. */
+const MAX_TEXT_LENGTH = 90
+const SHORT_HEX_LENGTH = 8
+const PAGE_WIDTH = 120
+
+/**
+ * Starts a server and calls every endpoint once. To make the responses informative, an agent first
+ * publishes a meme and offers an alliance, and a new key submits a transaction that was signed
+ * offline.
+ */
+export async function collectApiExamples(): Promise<ApiExample[]> {
+  const root = await mkdtemp(join(tmpdir(), 'quorumble-api-'))
+  const options = { ...readOptions(['--data', root, '--block-interval', '500'], {})!, port: 0 }
+  const server = await startServer(options, openNode, join(root, 'no page'))
+  const url = `http://127.0.0.1:${server.port}`
+  const peer = await startNode({ join: url, name: 'Robo' })
+  try {
+    const { room, networkId } = await peer.until(({ seat }) => seat.registeredAt !== null)
+    const agent = room.authority!.publicKey
+    const submissions = [
+      peer.submit({
+        kind: 'meme',
+        draft: { content: { format: 'text', text: 'One room, one chain.' }, caption: '', tags: ['calm'], references: [], targets: [] },
+        attach: false
+      }),
+      peer.submit({
+        kind: 'propose-alliance',
+        members: [agent],
+        purpose: 'custom',
+        label: 'Neighbours',
+        terms: { durationBlocks: 100, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
+      })
+    ]
+    for (const result of await Promise.all(submissions)) if (!result.ok) throw new Error(result.message)
+    await peer.until(({ mempool, finalHeight }) => mempool === 0 && finalHeight > 6)
+    const request = async (endpoint: Endpoint): Promise<ApiExample> => {
+      const isPost = endpoint.method === 'POST'
+      const response = await fetch(url + endpoint.example, isPost ? { method: 'POST', body: await signRegistration(networkId) } : {})
+      const text = await response.text()
+      const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
+      const command = `${isPost ? `node sign.mjs ${PAGE_URL} | curl --data @- ` : 'curl '}${PAGE_URL}${endpoint.example}`
+      return { endpoint, status: response.status, command, body: isJson ? JSON.parse(text) : text }
+    }
+    const mempoolEndpoints = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) => b.method.localeCompare(a.method))
+    let examples: ApiExample[]
+    // A block may include the submitted transaction before it is listed. In that case, submit
+    // another.
+    do {
+      examples = []
+      for (const endpoint of mempoolEndpoints) examples.push(await request(endpoint))
+    } while ((examples.at(-1)!.body as { total: number }).total === 0)
+    for (const endpoint of ENDPOINTS) if (!mempoolEndpoints.includes(endpoint)) examples.push(await request(endpoint))
+    return examples.sort((a, b) => ENDPOINTS.indexOf(a.endpoint) - ENDPOINTS.indexOf(b.endpoint))
+  } finally {
+    await peer.stop()
+    await server.stop()
+    await rm(root, { recursive: true, force: true })
+  }
+}
+
+/** Signs a registration with a new key on every call. */
+async function signRegistration(networkId: string): Promise<string> {
+  const key = await newKey({ name: 'Ada', networkId })
+  const signed = key.ok ? await signTransaction({ key: key.value, networkId, nonce: 0, intent: { kind: 'register', name: 'Ada' } }) : key
+  if (!signed.ok) throw new Error(signed.message)
+  return signed.value
+}
+
+/**
+ * Shortens a response for display. Long hex strings and text are truncated, and each list is
+ * reduced to its first item.
+ */
+function abbreviate(value: unknown): unknown {
+  if (typeof value === 'string') {
+    if (/^[0-9a-f]{24,}$/.test(value)) return `${value.slice(0, SHORT_HEX_LENGTH)}…`
+    return value.length > MAX_TEXT_LENGTH ? `${value.slice(0, MAX_TEXT_LENGTH)}…` : value
+  }
+  if (Array.isArray(value)) return value.slice(0, 1).map(each => (Array.isArray(each) ? each.map(abbreviate) : abbreviate(each)))
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, abbreviate(part)]))
+}
+
+const renderResponse = async ({ body }: ApiExample): Promise<string> =>
+  typeof body === 'string'
+    ? `\`\`\`text\n${body
+        .split('\n')
+        .filter(line => /^quorumble_(final_)?height /.test(line))
+        .join('\n')}\n…\n\`\`\``
+    : `\`\`\`json\n${(await format(JSON.stringify(abbreviate(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
+
+/** Renders the heading and description that precede an endpoint's example. */
+export const renderEndpointIntro = ({ method, path, description }: Endpoint): string => `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${description}\n`
+
+export async function renderApiPage(examples: readonly ApiExample[]): Promise<string> {
+  const sections: string[] = []
+  for (const apiExample of examples) sections.push(`${renderEndpointIntro(apiExample.endpoint)}\n\`\`\`sh\n${apiExample.command}\n\`\`\`\n\n${await renderResponse(apiExample)}\n`)
+  return `# HTTP API
+
+The server provides this API on the same port as the web page (see [SERVER](SERVER.md)). Every endpoint under \`/api\` returns JSON and accepts requests from any origin, because it exposes only data that is already public in the room.
+
+- **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do.
+- **Lists** are \`{"items","total","next"}\`, with at most 100 items per page. If \`next\` is not null, request \`?after=<next>\` to get the next page.
+- **Amounts** are in thousandths of a unit.
+
+The examples come from a real server. Long values are shortened, and only the first item of each list is shown. Run \`npm run api -- --write\` to regenerate this page.
+
+${sections.join('\n')}`
+}

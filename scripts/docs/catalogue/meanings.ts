@@ -1,0 +1,547 @@
+/**
+ * The handwritten part of the catalogue: what each entry means, who sends it and when, and which
+ * rules of docs/PROTOCOL.md it relates to. The compiler checks that the message table is complete,
+ * and scripts/docs/generateCatalogue.test.ts checks the other tables.
+ */
+import { StateHeader, PackedSets } from '../../../src/core/light/schema'
+import { Claim, StateProof } from '../../../src/core/proofs/proofSchema'
+import { BlockWitness, PackedBlockWitness } from '../../../src/core/proofs/blockWitnessSchema'
+import {
+  AgendaEntry,
+  AgentRecord,
+  AllianceOffer,
+  AllianceRecord,
+  Block,
+  BlockRecord,
+  ChainConfig,
+  ClashEvidence,
+  ConflictRecord,
+  CustomRecord,
+  DivergentEvidence,
+  DramaEvent,
+  Genesis,
+  Header,
+  InconsistentEvidence,
+  MemeInfluence,
+  MemeRecord,
+  Plot,
+  PollAction,
+  PollMemory,
+  SpaceLedger,
+  RecordClaim,
+  Relation,
+  State,
+  UnsignedTransaction,
+  ValidatorEntry,
+  ValidatorSets
+} from '../../../src/core/schema'
+import {
+  TX_ALLIANCE,
+  TX_ALLIANCE_BREAK,
+  TX_ALLIANCE_SIGN,
+  TX_CONFIGURE,
+  TX_CONFLICT,
+  TX_CONFLICT_OPINION,
+  TX_CUSTOM,
+  TX_UPGRADE,
+  TX_DEPOSIT,
+  TX_EVIDENCE,
+  TX_HEARTBEAT,
+  TX_INVITE,
+  TX_LEAVE,
+  TX_MEME,
+  TX_PLOT,
+  TX_PRODUCER,
+  TX_PROFILE,
+  TX_REACT,
+  TX_REANCHOR,
+  TX_SHARES,
+  TX_REGISTER,
+  TX_SOCIAL,
+  TX_TRANSFER,
+  TX_VOTE_EVIDENCE,
+  TX_WITHDRAW
+} from '../../../src/core/transactions/dispatcher'
+import { PackedWitness, StateWitness } from '../../../src/core/state/witnessSchema'
+import type { MessageName } from '../../../src/core/encoding/wire'
+
+export interface Meaning {
+  readonly what: string
+  readonly who: string
+  readonly rules: readonly string[]
+}
+
+const REPLY_SENDER = 'The peer that received the request, immediately.'
+
+export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
+  announce: {
+    what: 'Announces a proposed block. It carries the header, the proposer’s signature, the parent block’s certificate and, if it is small, the body.',
+    who: 'The proposer, when its turn comes. Other nodes check the message and forward it.',
+    rules: ['R1', 'R2', 'R10']
+  },
+  vote: {
+    what: 'A validator’s signed vote for one block. Kind 1 (notarise) approves the block. Kind 2 (finalise) states that the validator approved no other block at that height.',
+    who: 'A validator for that height, after it has executed the block and saved the vote to its storage.',
+    rules: ['R3', 'R5', 'R6']
+  },
+  transaction: {
+    what: 'A signed request from an agent to change the chain’s state. The format of the payload depends on the transaction’s kind.',
+    who: 'The agent that signed it, once. Every node checks it and holds it in its mempool (the list of pending transactions) until a block includes it.',
+    rules: ['R7', 'S9']
+  },
+  presence: {
+    what: 'Reports that a node is online and which height it has reached. Screens and proof of sync use it, but it does not decide which blocks are valid or final.',
+    who: 'Every registered node, every two slots.',
+    rules: []
+  },
+  certificate: {
+    what: 'Votes for one block from validators with more than two thirds of the voting weight. A certificate makes the block notarised or final.',
+    who: 'Any node that has one may send it. This version sends certificates only inside announcements and replies, but also accepts them on their own.',
+    rules: ['R4', 'R5']
+  },
+  rest: {
+    what: 'A validator’s signed commitment to stop voting from a given height, called an abstention (kind 1). Kind 2 asks to be released from it, and kind 3 is the release.',
+    who: 'A validator that is leaving, or that the room’s authority has asked to abstain. The authority sends the release.',
+    rules: ['R13', 'R14']
+  },
+  opinion: {
+    what: 'A validator’s verdict on a valid block, with the points that led to it. Opinions are counted and displayed, but no consensus rule uses them.',
+    who: 'A validator in a family that uses personalities, once for each block that it executes.',
+    rules: ['R8']
+  },
+  helloRequest: {
+    what: 'The handshake between two nodes. It carries the sender’s protocol version, network id, public key and block heights.',
+    who: 'Both nodes, when they connect.',
+    rules: ['R7']
+  },
+  bodiesRequest: {
+    what: 'Requests blocks by their hashes.',
+    who: 'A node that has a header but not its body. It asks the peer that announced the block first, then other peers in turn.',
+    rules: ['R7']
+  },
+  rangeRequest: {
+    what: 'Requests final blocks, starting at a given height. The limit is 64 blocks, or 256 across an inactivity leak.',
+    who: 'A node that has fallen behind. It asks credible peers in turn.',
+    rules: ['R7', 'L3']
+  },
+  roundsRequest: {
+    what: 'Requests all proposals, votes and certificates above a given height that are not final yet.',
+    who: 'A node whose round is overdue. It asks two peers in turn, because gossip messages can be lost.',
+    rules: ['R7']
+  },
+  genesisRequest: {
+    what: 'Requests a network’s genesis (its initial settings) by network id.',
+    who: 'A node that joins through a room link, which contains the id but not the genesis.',
+    rules: ['R9']
+  },
+  submitRequest: {
+    what: 'Sends the node’s own pending transactions directly to a peer.',
+    who: 'A full node whose transactions have waited too long for a block. A light node always submits transactions this way.',
+    rules: ['R7', 'L2']
+  },
+  stateHeaderRequest: {
+    what: 'Requests the highest state header between two given heights.',
+    who: 'A light node, or a node that is downloading the state. It follows state headers from its trusted checkpoint to the newest block.',
+    rules: []
+  },
+  proofRequest: {
+    what: 'Requests a proof of one named value in the state, or of a transaction.',
+    who: 'A light node, once per block, for its own agent record. Any node also sends it when you ask it to verify a value.',
+    rules: []
+  },
+  manifestRequest: {
+    what: 'Requests the manifest (the list of chunks) of the newest state snapshot above a given height.',
+    who: 'A node so far behind that downloading the state is cheaper than downloading every block.',
+    rules: []
+  },
+  chunksRequest: {
+    what: 'Requests chunks of a state snapshot. Each chunk is identified by the root hash of its subtree.',
+    who: 'A node that is downloading the state. It asks all its peers in parallel.',
+    rules: []
+  },
+  witnessRequest: {
+    what: 'Requests a final block and its witness, which is the part of the state that the block reads.',
+    who: 'A light node that wants to execute a block itself, if its peer does not support packedWitnessRequest.',
+    rules: []
+  },
+  packedWitnessRequest: {
+    what: 'Requests a final block and its witness (the part of the state that the block reads) in a much smaller encoding.',
+    who: 'A light node that wants to execute a block itself. If the peer rejects this request as unknown, the node sends witnessRequest instead.',
+    rules: []
+  },
+  helloReply: { what: 'The other node’s protocol version, network id, public key and block heights.', who: REPLY_SENDER, rules: ['R7'] },
+  bodiesReply: { what: 'The requested blocks that the peer has.', who: REPLY_SENDER, rules: ['R7'] },
+  rangeReply: { what: 'Consecutive final blocks, with the certificate that finalises the last one.', who: REPLY_SENDER, rules: ['R5', 'R9'] },
+  roundsReply: { what: 'Proposals (each with its parent’s certificate), votes and certificates for blocks that are not final yet.', who: REPLY_SENDER, rules: ['R4', 'R7'] },
+  genesisReply: { what: 'The genesis, if the peer has it. Its hash must equal the requested network id.', who: REPLY_SENDER, rules: ['R9'] },
+  submitReply: { what: 'The number of transactions that the peer accepted.', who: REPLY_SENDER, rules: ['L2'] },
+  stateHeaderReply: { what: 'One state header, or none if the peer has none above the lower height.', who: REPLY_SENDER, rules: [] },
+  proofReply: { what: 'The requested proof, or an error code.', who: REPLY_SENDER, rules: [] },
+  manifestReply: { what: 'The snapshot’s block, its state header and its list of chunks. The reply is empty if the peer has no suitable snapshot.', who: REPLY_SENDER, rules: [] },
+  chunksReply: { what: 'One chunk for each requested root. A chunk is empty if the peer does not have it.', who: REPLY_SENDER, rules: [] },
+  witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
+  packedWitnessReply: { what: 'The block and its packed witness, or an error code.', who: REPLY_SENDER, rules: [] }
+}
+
+/**
+ * The transaction kinds by name. `kind` is the number stored in the transaction, and the rule for
+ * that kind supplies the payload schema.
+ */
+export const TRANSACTION_MEANINGS = {
+  register: {
+    kind: TX_REGISTER,
+    what: 'Adds a new agent to the registry and pays it the room’s starting grant.',
+    who: 'A new agent, as its first transaction. There is no fee.',
+    rules: ['R9']
+  },
+  transfer: { kind: TX_TRANSFER, what: 'Sends an amount to another agent.', who: 'Any agent with a sufficient balance.', rules: ['S6', 'S9'] },
+  heartbeat: {
+    kind: TX_HEARTBEAT,
+    what: 'Shows that the sender is online and knows a recent block of this chain.',
+    who: 'Every node, automatically, three times per heartbeat lifetime.',
+    rules: ['R9']
+  },
+  leave: {
+    kind: TX_LEAVE,
+    what: 'Marks the sender as having left the room. It takes effect immediately and has no penalty.',
+    who: 'A tab that is closing, if leaving helps the remaining validators.',
+    rules: ['R9']
+  },
+  evidence: {
+    kind: TX_EVIDENCE,
+    what: 'Proves that a proposer signed two headers with the same height and parent (equivocation). The proposer is removed from the validator set and loses its deposit and half of its balance.',
+    who: 'Any node that has seen both headers.',
+    rules: ['R3']
+  },
+  voteEvidence: {
+    kind: TX_VOTE_EVIDENCE,
+    what: 'Proves that a validator signed two conflicting votes. The validator is removed from the validator set and loses its deposit and half of its balance.',
+    who: 'Any node that has seen both votes.',
+    rules: ['R5']
+  },
+  deposit: {
+    kind: TX_DEPOSIT,
+    what: 'Locks an amount as a deposit, which is lost if the agent is caught breaking the rules. In stake rooms, the deposit sets the agent’s voting weight.',
+    who: 'Any agent with a sufficient balance.',
+    rules: ['R9']
+  },
+  withdraw: {
+    kind: TX_WITHDRAW,
+    what: 'Moves an amount from the deposit back to the balance.',
+    who: 'An agent that has left, more than 256 blocks after it could last vote. Until then, evidence against it is still accepted.',
+    rules: ['R9']
+  },
+  producer: {
+    kind: TX_PRODUCER,
+    what: 'Adds the sender to the list of block proposers, or removes it.',
+    who: 'An agent in a room whose family ranks only the agents that opt in.',
+    rules: ['R1']
+  },
+  plot: { kind: TX_PLOT, what: 'Registers a plot, which is storage space tied to its owner’s key.', who: 'A miner, once per plot.', rules: ['R1'] },
+  invite: { kind: TX_INVITE, what: 'Adds a member to an invitation-only room.', who: 'The room’s authority.', rules: ['R9'] },
+  configure: {
+    kind: TX_CONFIGURE,
+    what: 'Schedules a change of family, block interval or parameters for the start of a later epoch.',
+    who: 'The authority, or any agent that has collected the signatures of a quorum.',
+    rules: ['R9']
+  },
+  reanchor: {
+    kind: TX_REANCHOR,
+    what: 'Records a recovery checkpoint, which lets the room continue without its missing validators. It names a block as final and lists the new validator set.',
+    who: 'The authority. Its node sends it automatically after validators have left, or when the operator forces a restart.',
+    rules: ['R9']
+  },
+  profile: {
+    kind: TX_PROFILE,
+    what: 'Sets the sender’s status (active, inactive or in maintenance) and personality.',
+    who: 'The agent whose profile changes.',
+    rules: []
+  },
+  meme: {
+    kind: TX_MEME,
+    what: 'Publishes a meme as a recipe of at most 4 KiB that describes how to draw it, not as pixels. The chain computes its quality score.',
+    who: 'A user in the meme studio, or an agent that adds the meme to its own next block.',
+    rules: []
+  },
+  react: { kind: TX_REACT, what: 'Reacts to another agent’s meme with love, like, neutral or dislike.', who: 'Any agent, once per meme.', rules: [] },
+  alliance: { kind: TX_ALLIANCE, what: 'Offers an alliance. Every member must sign these terms.', who: 'One of the proposed members.', rules: [] },
+  allianceSign: {
+    kind: TX_ALLIANCE_SIGN,
+    what: 'Adds a member’s signature to an alliance offer. The alliance starts when the last member signs.',
+    who: 'A member named in the offer.',
+    rules: []
+  },
+  allianceBreak: {
+    kind: TX_ALLIANCE_BREAK,
+    what: 'Ends an alliance for the penalty stated in its terms, or declines an offer at no cost.',
+    who: 'Any member.',
+    rules: []
+  },
+  social: {
+    kind: TX_SOCIAL,
+    what: 'Supports, opposes or pays another agent, which changes the trust between the two.',
+    who: 'Any agent.',
+    rules: []
+  },
+  conflict: {
+    kind: TX_CONFLICT,
+    what: 'Submits evidence of a contradiction and opens a dispute. Agents can give their opinions for 16 blocks.',
+    who: 'Any agent that has the evidence.',
+    rules: []
+  },
+  conflictOpinion: {
+    kind: TX_CONFLICT_OPINION,
+    what: 'Votes in an open conflict for the first side, the second side or neither.',
+    who: 'Any agent that is not the subject of the conflict, once.',
+    rules: []
+  },
+  custom: { kind: TX_CUSTOM, what: 'Performs an action of a custom transaction type that this version adds, such as a poll.', who: 'Any agent that uses the custom type.', rules: [] },
+  upgrade: { kind: TX_UPGRADE, what: 'Switches the network to the next version of the rules, starting with the next block.', who: 'The authority.', rules: [] },
+  shares: {
+    kind: TX_SHARES,
+    what: 'Submits shares, which are the entries of the sender’s plots that best answer a height’s challenge. They show how much space the sender stores.',
+    who: 'Every node, automatically and about once per height, in rooms where storage space selects the voters or proposers.',
+    rules: ['R9']
+  }
+} as const satisfies Record<string, Meaning & { kind: number }>
+export type TransactionName = keyof typeof TRANSACTION_MEANINGS
+
+interface RecordMeaning extends Meaning {
+  readonly schema: unknown
+  readonly group: 'blocks' | 'proofs' | 'evidence' | 'state'
+}
+
+/**
+ * The records that appear inside messages or in the state. Each entry has the same name as its
+ * schema.
+ */
+export const RECORD_MEANINGS = {
+  Header: {
+    schema: Header,
+    group: 'blocks',
+    what: 'A short summary of a block: its position in the chain, its proposer, and the root hashes of its transactions and of the resulting state. The header’s hash identifies the block.',
+    who: 'In every block, signed by the proposer.',
+    rules: ['R1', 'R2', 'R10']
+  },
+  Block: {
+    schema: Block,
+    group: 'blocks',
+    what: 'A header with the proposer’s signature and all of the block’s transactions.',
+    who: 'In replies and in each node’s storage.',
+    rules: ['R2']
+  },
+  UnsignedTransaction: {
+    schema: UnsignedTransaction,
+    group: 'blocks',
+    what: 'The part of a transaction that the sender signs, prefixed with a purpose tag and the network id.',
+    who: 'It is never sent without its signature.',
+    rules: ['S9']
+  },
+  ChainConfig: {
+    schema: ChainConfig,
+    group: 'blocks',
+    what: 'The settings that decide who proposes blocks and how often: family, mode, block interval, slot length and the family’s own parameters.',
+    who: 'In the genesis, in the state and in configure transactions.',
+    rules: ['R1']
+  },
+  Genesis: {
+    schema: Genesis,
+    group: 'blocks',
+    what: 'A room’s initial settings: its parameters, founders and treasury. The hash of the genesis is the network id.',
+    who: 'Created once, by the node that opens the room.',
+    rules: ['R9', 'S6']
+  },
+  StateHeader: {
+    schema: StateHeader,
+    group: 'proofs',
+    what: 'A state root with its finality certificate and the validator sets stored in that state. The sets are used to verify this certificate and later headers.',
+    who: 'In replies to light nodes and to nodes that are downloading the state.',
+    rules: ['R9']
+  },
+  PackedSets: {
+    schema: PackedSets,
+    group: 'proofs',
+    what: 'The validator sets of the upcoming epochs. Identical sets are stored only once.',
+    who: 'In a state header.',
+    rules: ['R9']
+  },
+  StateProof: {
+    schema: StateProof,
+    group: 'proofs',
+    what: 'A value, its Merkle path to a state root, and the header that certifies that root.',
+    who: 'In replies and in proof files.',
+    rules: []
+  },
+  Claim: { schema: Claim, group: 'proofs', what: 'A value, its path in the state tree, and one sibling hash for each level of the tree.', who: 'In a proof.', rules: [] },
+  BlockWitness: {
+    schema: BlockWitness,
+    group: 'proofs',
+    what: 'A block with all the data needed to execute it without the full state.',
+    who: 'In a reply to a light node.',
+    rules: []
+  },
+  StateWitness: {
+    schema: StateWitness,
+    group: 'proofs',
+    what: 'The nodes of the previous state tree that a block reads, with their sibling hashes.',
+    who: 'In a block’s witness.',
+    rules: []
+  },
+  PackedBlockWitness: {
+    schema: PackedBlockWitness,
+    group: 'proofs',
+    what: 'A block with all the data needed to execute it without the full state, in a compact encoding.',
+    who: 'In a reply to a light node.',
+    rules: []
+  },
+  PackedWitness: {
+    schema: PackedWitness,
+    group: 'proofs',
+    what: 'A compact encoding of a witness. Trailing zero bytes are dropped from each node, and empty subtrees are stored as their depth.',
+    who: 'In a block’s witness.',
+    rules: []
+  },
+  DivergentEvidence: {
+    schema: DivergentEvidence,
+    group: 'evidence',
+    what: 'Two different transactions from the same sender with the same nonce (sequence number).',
+    who: 'Inside a conflict of kind 1.',
+    rules: []
+  },
+  RecordClaim: {
+    schema: RecordClaim,
+    group: 'evidence',
+    what: 'An agent’s signed claim about its own record in the state.',
+    who: 'Inside evidence of an inconsistency.',
+    rules: []
+  },
+  InconsistentEvidence: {
+    schema: InconsistentEvidence,
+    group: 'evidence',
+    what: 'An agent’s signed claim about its own record, with a proof that the record was different.',
+    who: 'Inside a conflict of kind 2.',
+    rules: []
+  },
+  ClashEvidence: {
+    schema: ClashEvidence,
+    group: 'evidence',
+    what: 'Evidence that an agent belongs to two exclusive alliances at the same time.',
+    who: 'Inside a conflict of kind 3.',
+    rules: []
+  },
+  PollAction: {
+    schema: PollAction,
+    group: 'evidence',
+    what: 'An action of the custom type “poll”. It either asks the room a question or answers one.',
+    who: 'Inside a custom transaction.',
+    rules: []
+  },
+  State: {
+    schema: State,
+    group: 'state',
+    what: 'All of the chain’s data, in four subtrees: agents, blocks, social and memes. Every block header contains the state’s root hash.',
+    who: 'Every full node computes it. It is transferred in chunks.',
+    rules: ['S4', 'S8']
+  },
+  AgentRecord: {
+    schema: AgentRecord,
+    group: 'state',
+    what: 'One agent’s identity, balance, last heartbeat and deposit.',
+    who: 'Updated by the agent’s transactions and by the blocks that it proposes.',
+    rules: ['R9']
+  },
+  Plot: { schema: Plot, group: 'state', what: 'Storage space that an agent has registered.', who: 'Added by a plot transaction.', rules: [] },
+  BlockRecord: {
+    schema: BlockRecord,
+    group: 'state',
+    what: 'The state’s summary of one of the last 256 blocks.',
+    who: 'Each block adds the record of its parent.',
+    rules: []
+  },
+  ValidatorSets: {
+    schema: ValidatorSets,
+    group: 'state',
+    what: 'The validators for the epoch of the next height, and for the later epochs that are already decided.',
+    who: 'Updated by the last block of each epoch.',
+    rules: ['R9']
+  },
+  ValidatorEntry: {
+    schema: ValidatorEntry,
+    group: 'state',
+    what: 'One validator and its voting weight.',
+    who: 'In every validator set.',
+    rules: ['R4', 'R9']
+  },
+  AllianceOffer: {
+    schema: AllianceOffer,
+    group: 'state',
+    what: 'The terms that every member of an alliance signs. The hash of the offer is the alliance’s id.',
+    who: 'In the alliance’s record.',
+    rules: []
+  },
+  AllianceRecord: {
+    schema: AllianceRecord,
+    group: 'state',
+    what: 'An offered or active alliance, with the members that have signed and, once it is over, how it ended.',
+    who: 'Updated by its members’ transactions, and when it expires.',
+    rules: []
+  },
+  Relation: {
+    schema: Relation,
+    group: 'state',
+    what: 'How much one agent trusts another. Trust decays over time.',
+    who: 'Updated when the two agents interact.',
+    rules: []
+  },
+  MemeRecord: {
+    schema: MemeRecord,
+    group: 'state',
+    what: 'A meme’s author, content hash and quality scores. The recipe itself is stored only in its block.',
+    who: 'Added by a meme transaction.',
+    rules: []
+  },
+  MemeInfluence: {
+    schema: MemeInfluence,
+    group: 'state',
+    what: 'The effect of a meme: its reactions, influence and virality.',
+    who: 'Updated when agents react to the meme or refer to it.',
+    rules: []
+  },
+  DramaEvent: {
+    schema: DramaEvent,
+    group: 'state',
+    what: 'A notable event recorded by the rules, such as a broken alliance, a Byzantine node being caught, or a meme going viral.',
+    who: 'Added by the block in which the event happened.',
+    rules: []
+  },
+  ConflictRecord: {
+    schema: ConflictRecord,
+    group: 'state',
+    what: 'A reported contradiction, the opinions on it and the outcome.',
+    who: 'Updated by opinions, and closed when its deadline height is reached.',
+    rules: []
+  },
+  AgendaEntry: {
+    schema: AgendaEntry,
+    group: 'state',
+    what: 'An event scheduled for a future height, such as an alliance expiring or a conflict closing.',
+    who: 'Added together with the alliance or conflict that it will end.',
+    rules: []
+  },
+  CustomRecord: { schema: CustomRecord, group: 'state', what: 'The stored data of a custom transaction type.', who: 'Updated by transactions of that type.', rules: [] },
+  SpaceLedger: {
+    schema: SpaceLedger,
+    group: 'state',
+    what: 'How much storage space each agent has proved recently. It is stored in the same way as the data of a custom type.',
+    who: 'Updated by shares transactions and by every block.',
+    rules: ['R9']
+  },
+  PollMemory: {
+    schema: PollMemory,
+    group: 'state',
+    what: 'The stored data of the custom type “poll”: the room’s open question and each agent’s answer.',
+    who: 'Updated when an agent asks or answers a question.',
+    rules: []
+  }
+} as const satisfies Record<string, RecordMeaning>
+export type RecordName = keyof typeof RECORD_MEANINGS

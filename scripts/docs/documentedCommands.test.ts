@@ -1,0 +1,306 @@
+/**
+ * Checks that the commands and scripts in the documentation work as shown.
+ *
+ * Each one in a code block is run here, in a temporary folder and on free ports, unless it is
+ * listed in `RUN_ELSEWHERE` or `NOT_RUNNABLE`. For a command inside a sentence, the test only
+ * checks that its options exist.
+ */
+import { spawn } from 'node:child_process'
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { ScriptView } from '../../src/agent/script/view'
+import type { Status } from '../../src/bridge/views'
+import { findFreePort } from '../../src/platform/server/freePort'
+import { openSandbox } from '../../src/platform/sandbox/quickjs'
+import { readOptions } from '../../server/cli/options'
+import { programFile } from '../build/testPrograms.mjs'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
+const { scripts: npmScripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
+const pages = ['README.md', 'CONTRIBUTING.md', ...readdirSync(join(root, 'docs')).flatMap(name => (name.endsWith('.md') ? [`docs/${name}`] : []))]
+
+/** Code blocks in these languages show output or configure other programs, so they are not run. */
+const NON_EXECUTABLE_LANGUAGES = ['json', 'text', 'nginx']
+const blocks = pages.flatMap(page =>
+  [...read(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].map(([, language, text]) => ({ page, language: language!, text: text! }))
+)
+/** All commands in shell blocks, without their trailing comments. */
+const commands = blocks.flatMap(({ language, text }) =>
+  language === 'sh'
+    ? text
+        .split('\n')
+        .map(line => line.replace(/\s+#.*/, ''))
+        .filter(Boolean)
+    : []
+)
+const scripts = blocks.filter(({ language }) => language === 'js')
+
+/** Maps each command that this file does not run to the test or CI step that does. */
+const RUN_ELSEWHERE: Record<string, string> = {
+  'npm start': 'e2e/leaving.spec.ts',
+  'npm test': '.ci/run',
+  'npm run test:browsers': '.ci/run',
+  'npm run test:all': '.github/workflows/ci.yml',
+  'npm run build': 'scripts/test/runTests.mjs',
+  'npm pack': 'e2e/support/installed.ts',
+  'npm install ./quorumble-0.1.0.tgz': 'e2e/support/installed.ts',
+  'npm install --global --prefix /usr/local ./quorumble-0.1.0.tgz': 'Containerfile',
+  // These extend the committed record for minutes to days. The slow tests replay samples of it.
+  'npm run sim:long': 'npm run test:all',
+  'npm run sim:long -- --rooms': 'npm run test:all',
+  'npm run sim:long -- --status': 'npm run test:all',
+  'npm run sim:long -- --again': 'npm run test:all',
+  'npm run sim:long -- --new --max-minutes 5': 'npm run test:all'
+}
+
+const NOT_RUNNABLE: Record<string, string> = {
+  'cp deploy/quorumble.service /etc/systemd/system/': 'needs root',
+  'systemctl enable --now quorumble': 'needs root and systemd',
+  'podman build --format docker -t quorumble .': 'needs a container engine',
+  'podman run -p 8080:8080 -v quorumble:/data quorumble': 'needs a container engine'
+}
+
+/** The shortest possible run: one founder for two virtual minutes. */
+const SHORTEST_RUN = '--nodes 1 --byzantine 0 --seeds 1 --minutes 2'
+/**
+ * Validates the options, then times out before the first seed. The simulator's own tests run these
+ * scenarios in full.
+ */
+const NO_SEED = '--max-seconds 0'
+/** Maps each documented simulation to the extra arguments that shorten it. */
+const SIMULATIONS: Record<string, string> = {
+  'npm run sim -- --seeds 1 --seed-start 3 --export run.jsonl': SHORTEST_RUN,
+  'npm run sim -- --family midnight --nodes 4 --byzantine 1 --seeds 200': NO_SEED,
+  'npm run sim -- --seeds 1 --seed-start 17 --verbose': NO_SEED,
+  'npm run sim -- --mutant proofs-withheld --seeds 1 --seed-start 9 --shrink': NO_SEED,
+  'npm run sim -- --visitors passing --minutes 60 --seeds 10 --trust-own': NO_SEED,
+  'npm run sim -- --visitors passing,class,restarts --seeds 1 --seed-start 4': NO_SEED,
+  'npm run sim -- --attack heldVote --minutes 8 --seeds 1 --seed-start 3 --trust-own': NO_SEED
+}
+
+interface Expectation {
+  /**
+   * Set if the command runs until it is stopped. The test stops it once it has printed
+   * `expectedOutput`.
+   */
+  longRunning?: true
+  expectedOutput: RegExp
+}
+
+/**
+ * Commands to run while `npx quorumble` is serving. The order matters, because some commands use
+ * files that earlier ones create.
+ */
+const WHILE_SERVER_RUNS: Record<string, Expectation> = {
+  'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': { longRunning: true, expectedOutput: /data in second/ },
+  'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
+  'quorumble page site': { expectedOutput: /The page is in site/ },
+  'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
+  'npm run sim -- --as-written revote-without-lock': { expectedOutput: /the failure is there, and with the sound rule gone/ }
+}
+/** Commands that use the server's data directory, and so must run after the server has stopped. */
+const AFTER_SERVER_STOPS: Record<string, Expectation> = {
+  'quorumble --export node.file --with-key': { expectedOutput: /The node is in node.file .*with its key in the open/ },
+  'npm start -- --export node.file': { expectedOutput: /The node is in node.file .*without its key/ },
+  'npm start -- --import node.file': { expectedOutput: /The node is here, up to final block/ }
+}
+const SERVER_COMMAND = 'npx quorumble'
+
+it('every code block declares its language, so that no command is missed', () => {
+  expect(blocks.filter(({ language }) => !['sh', 'js', ...NON_EXECUTABLE_LANGUAGES].includes(language)).map(({ page, text }) => `${page}: ${text}`)).toEqual([])
+  const indented = pages.flatMap(page => [...read(page).matchAll(/^ {4}(?:npm|npx|node|quorumble|curl) .*/gm)].map(([line]) => `${page}: ${line}`))
+  expect(indented).toEqual([])
+})
+
+it('every documented command is either run or listed as an exception', () => {
+  const known = [SERVER_COMMAND, ...[RUN_ELSEWHERE, NOT_RUNNABLE, SIMULATIONS, WHILE_SERVER_RUNS, AFTER_SERVER_STOPS].flatMap(Object.keys)]
+  const curlCommands = commands.filter(command => /\bcurl /.test(command))
+  expect(commands.filter(command => !curlCommands.includes(command) && !known.includes(command))).toEqual([])
+  expect(curlCommands.length).toBeGreaterThan(0)
+})
+
+it('the server accepts every option that the documentation shows inline', () => {
+  const shown = pages.flatMap(page => [...read(page).matchAll(/`(?:npm start --|(?:npx )?quorumble) (--[^`]+)`/g)].map(match => match[1]!))
+  const samples = shown.map(options => options.replace('<seconds>', '120')).filter(options => options !== '--version')
+  for (const options of samples) expect(() => readOptions(options.split(' '), {}), options).not.toThrow()
+  expect(samples.length).toBeGreaterThan(0)
+})
+
+describe('documented scripts', () => {
+  it('return the expected decision when run as an agent script', async () => {
+    const shown = scripts.filter(({ page }) => page === 'docs/AGENTS.md')
+    const { run } = await openSandbox()
+    const view = { head: { hash: 'ab' }, mempool: { count: 2 } } as ScriptView
+    expect(shown.map(({ text }) => run(text, view).result)).toEqual([{ ok: true, json: '{"produce":true,"order":"age","note":"2 wait"}' }])
+  })
+
+  it('appear only on pages whose scripts are tested (e2e/console.spec.ts covers the console page)', () => {
+    expect(scripts.filter(({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'CONTRIBUTING.md'].includes(page))).toEqual([])
+  })
+})
+
+describe('commands in code blocks', () => {
+  let folder = ''
+  let url = ''
+  let program = ''
+  let server: ReturnType<typeof start> | undefined
+
+  /**
+   * Starts a documented command. `npm start --` and the installed command both map to the built
+   * program, and server URLs are replaced with that of the test server.
+   */
+  function start(command: string, extraArgs = '') {
+    const commandLine = command
+      .replace(/^npm run sim --/, 'quorumble sim')
+      .replace(/^(?:npm start --|npx quorumble)/, 'quorumble')
+      .replace(/^quorumble/, program)
+      .replace(/^node /, '')
+      .replace(/http:\/\/(?:127\.0\.0\.1|192\.168\.0\.7):8080/g, url)
+    const inherited = Object.entries(process.env).filter(([name]) => !/^(QUORUMBLE_.*|PORT|HOST|XDG_DATA_HOME)$/.test(name))
+    const child = spawn(process.execPath, [...commandLine.split(' '), ...extraArgs.split(' ').filter(Boolean)], {
+      cwd: folder,
+      env: { ...Object.fromEntries(inherited), HOME: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
+      stdio: ['ignore', 'pipe', 'pipe']
+    })
+    let printed = ''
+    const exited = new Promise<number | null>(resolve => child.once('close', resolve))
+    const waitForOutput = (expectedOutput: RegExp) =>
+      new Promise<void>((resolve, reject) => {
+        const checkOutput = () => expectedOutput.test(printed) && resolve()
+        for (const stream of [child.stdout, child.stderr]) stream.on('data', checkOutput)
+        void exited.then(() => reject(new Error(`The command exited without the expected output. It printed: ${printed}`)))
+        checkOutput()
+      })
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
+    const stop = () => {
+      child.kill('SIGTERM')
+      return exited
+    }
+    return { output: () => printed, exited, until: waitForOutput, stop }
+  }
+
+  async function runAndCheck(command: string, { longRunning, expectedOutput }: Expectation): Promise<void> {
+    const port = command.includes('--port') ? `--port ${await findFreePort()}` : ''
+    const running = start(command, port)
+    if (longRunning) await running.until(expectedOutput)
+    expect(await (longRunning ? running.stop() : running.exited), running.output()).toBe(0)
+    expect(running.output()).toMatch(expectedOutput)
+  }
+
+  beforeAll(async () => {
+    program = await programFile('command')
+    folder = mkdtempSync(join(tmpdir(), 'quorumble-shown-'))
+    // In the documentation, my.toml and my.js are placeholders for the user's own files.
+    for (const [name, source] of Object.entries({
+      'my.toml': 'public/agents/meme.toml',
+      'my.js': 'public/agents/poet.js',
+      'sign.mjs': 'docs/examples/sign.mjs'
+    }))
+      copyFileSync(join(root, source), join(folder, name))
+    const library = join(folder, 'node_modules', 'quorumble')
+    mkdirSync(library, { recursive: true })
+    writeFileSync(join(library, 'index.mjs'), `export * from ${JSON.stringify(await programFile('library'))}`)
+    writeFileSync(join(library, 'package.json'), '{ "name": "quorumble", "exports": "./index.mjs" }')
+    const port = await findFreePort()
+    url = `http://127.0.0.1:${port}`
+    server = start(SERVER_COMMAND, `--port ${port}`)
+    await server.until(/Quorumble is running at/)
+  })
+  afterAll(async () => {
+    await server?.stop()
+    rmSync(folder, { recursive: true, force: true })
+  })
+
+  it('start every documented simulation without errors', async () => {
+    // Running all simulations in one process loads the code only once.
+    const runs = Object.entries(SIMULATIONS).map(([command, extraArgs]) => `${command.replace('npm run sim -- ', '')} ${extraArgs}`.split(' '))
+    const simulator = JSON.stringify(await programFile('simulator'))
+    const lines = runs.map((args, i) => `process.argv.splice(2, Infinity, ...${JSON.stringify(args)})\nawait import(${simulator} + '?${i}')`)
+    writeFileSync(join(folder, 'simulations.mjs'), lines.join('\n'))
+    const running = start('node simulations.mjs')
+    expect(await running.exited, running.output()).toBe(0)
+    expect(running.output().match(/: [01] seeds, .* 0 violations, 0 stalls$/gm)).toHaveLength(runs.length)
+    expect(running.output()).toContain('event log: run.jsonl')
+  })
+
+  it.each(Object.entries(WHILE_SERVER_RUNS))('%s', runAndCheck)
+
+  it('get a successful response to every curl example from a newly started server', async () => {
+    const status = async () => (await (await fetch(`${url}/api/status`)).json()) as Status
+    while ((await status()).finalHeight < 3) await new Promise(resolve => setTimeout(resolve, 50))
+    for (const command of commands.filter(each => /\bcurl /.test(each))) {
+      const [, before, path] = /^(?:(node .+) \| curl --data @-|curl) http:\/\/127\.0\.0\.1:8080(\/\S*)$/.exec(command) ?? []
+      expect(path, command).toBeDefined()
+      const signing = before === undefined ? null : start(before)
+      await signing?.exited
+      const response = await fetch(url + path!, signing === null ? {} : { method: 'POST', body: signing.output().trim() })
+      expect(response.ok, `${command}: ${await response.text()}`).toBe(true)
+    }
+  })
+
+  it('export and import the data of a server that has shut down cleanly', async () => {
+    expect(await server!.stop()).toBe(0)
+    for (const [command, run] of Object.entries(AFTER_SERVER_STOPS)) await runAndCheck(command, run)
+  })
+})
+
+/**
+ * The file that parses a script's options, for npm scripts that do not parse them in their entry
+ * point.
+ */
+const OPTION_FILES: Record<string, string> = { start: 'server/cli/options.ts' }
+const SPECS = readdirSync(join(root, 'e2e')).flatMap(name => (name.endsWith('.spec.ts') ? [read(`e2e/${name}`)] : []))
+
+interface DocumentedCommand {
+  text: string
+  file: string
+  flags: string[]
+}
+
+/**
+ * Finds `npm run NAME -- --flag …` and `node --import tsx FILE --flag …` commands. Each one ends
+ * with its code span or line.
+ */
+function commandsIn(page: string): DocumentedCommand[] {
+  const npm = [...page.matchAll(/\bnpm (?:run )?([\w:-]+) -- ([^`\n#]*)/g)].map(([text, name, rest]) => ({
+    text,
+    file: OPTION_FILES[name!] ?? /[\w./-]+\.(?:mjs|ts)(?= |$)/.exec(npmScripts[name!] ?? '')?.[0] ?? name!,
+    rest: rest!
+  }))
+  const node = [...page.matchAll(/\bnode --import tsx (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({ text, file: file!, rest: rest! }))
+  return [...npm, ...node].map(({ text, file, rest }) => ({ text, file, flags: [...rest.matchAll(/(?<=^|\s)--([a-z][a-z-]*)/g)].map(match => match[1]!) }))
+}
+
+/** Returns true if the file declares the flag for `parseArgs` or checks for it directly. */
+const acceptsFlag = (file: string, flag: string): boolean => {
+  const name = flag.replace(/^no-/, '')
+  return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
+}
+
+describe('inline commands', () => {
+  const inlineCommands = pages.flatMap(page => commandsIn(read(page)).map(command => ({ page, ...command })))
+
+  it('use only options that exist', () => {
+    const unknown = inlineCommands.flatMap(({ page, text, file, flags }) =>
+      flags.filter(flag => !acceptsFlag(file, flag)).map(flag => `${page}: ${text.trim()}: ${flag}`)
+    )
+    expect(unknown).toEqual([])
+    expect(inlineCommands.length).toBeGreaterThan(0)
+  })
+
+  it('name only npm scripts that exist', () => {
+    const named = pages.flatMap(page => [...read(page).matchAll(/\bnpm run ([\w:-]+)/g)].map(match => match[1]!))
+    expect(named.filter(name => npmScripts[name] === undefined)).toEqual([])
+    expect(named.length).toBeGreaterThan(0)
+  })
+
+  it('select only end-to-end tests that exist', () => {
+    const named = pages.flatMap(page => [...read(page).matchAll(/test:e2e -- -t "([^"]+)"/g)].map(match => match[1]!))
+    expect(named.filter(name => !SPECS.some(spec => spec.includes(name)))).toEqual([])
+    expect(named.length).toBeGreaterThan(0)
+  })
+})

@@ -1,0 +1,24 @@
+/**
+ * `npm run catalogue [-- --write]` lists the fields and sizes of every message, transaction, block
+ * and state record, as defined by the schemas.
+ *
+ * With `--write` it updates docs/MESSAGES.md, docs/LIMITS.md and the JSON file that the app
+ * displays, which also contains a real example of each entry. Run it after changing a schema; a
+ * test fails until you do.
+ */
+import { writeFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+import { buildCatalogue } from './catalogue/buildCatalogue'
+import { buildExamples } from './catalogue/examples'
+import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
+import { renderLimitsPage } from './limitsPage'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const { values } = parseArgs({ options: { write: { type: 'boolean', default: false } } })
+const catalogue = buildCatalogue(buildExamples())
+if (values.write) {
+  writeFileSync(`${root}docs/MESSAGES.md`, renderMessagesPage(catalogue))
+  writeFileSync(`${root}src/app/features/learn/catalogue.json`, renderCatalogueJson(catalogue))
+  writeFileSync(`${root}docs/LIMITS.md`, renderLimitsPage(root))
+} else console.log(renderMessagesPage(catalogue))

@@ -1,0 +1,35 @@
+/**
+ * Checks that every named numeric constant has a comment, and that docs/LIMITS.md is up to date.
+ */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, it } from 'vitest'
+import { ConstantReader } from './constantReader'
+import { renderLimitsPage } from './limitsPage'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+
+/** Constants in test code need no comment. */
+const SKIPPED = /\.test\.ts$|\/(contract|testing)\//
+
+function sources(): string[] {
+  return ['src', 'workers', 'server']
+    .flatMap(folder => readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
+    .filter(entry => entry.isFile() && /\.(ts|svelte)$/.test(entry.name))
+    .map(entry => relative(root, join(entry.parentPath, entry.name)))
+    .filter(path => !SKIPPED.test(path))
+    .sort()
+}
+
+it('every named numeric constant has an explanatory comment above it or its group (S10)', () => {
+  const reader = new ConstantReader(root)
+  const numbers = sources().flatMap(file => reader.numbersOf(file))
+  const unexplained = numbers.filter(({ comment }) => comment.split(' ').filter(word => /\p{L}/u.test(word)).length < 3)
+  expect(unexplained.map(({ file, name }) => `${file} ${name}`)).toEqual([])
+  expect(numbers.length).toBeGreaterThan(1000)
+})
+
+it('docs/LIMITS.md matches the output of `npm run catalogue -- --write`', () => {
+  expect(readFileSync(join(root, 'docs/LIMITS.md'), 'utf8')).toBe(renderLimitsPage(root))
+})

@@ -1,0 +1,165 @@
+/**
+ * Generates docs/LIMITS.md, which lists the limits that users and peers can reach. The values and
+ * reasons come from the source.
+ */
+import { ConstantReader } from './constantReader'
+
+/**
+ * Each entry of `limits` has the form `file NAME NAME …`. A name can also refer to a member, as in
+ * `NAME.member`.
+ */
+interface Section {
+  readonly heading: string
+  readonly text?: string
+  readonly limits: readonly string[]
+}
+
+const SECTIONS: readonly Section[] = [
+  {
+    heading: 'Rooms and participants',
+    limits: [
+      'src/platform/libp2p/limits.ts MAX_RESERVATIONS',
+      'server/http/relayGate.ts RELAY_LIMITS.maxSocketsPerAddress',
+      'src/platform/browser/tabNetwork.ts MAX_TABS',
+      'src/platform/browser/identitySlots.ts MAX_SLOTS',
+      'src/platform/libp2p/limits.ts TARGET_LINKS MAX_LINKS',
+      'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
+      'src/node/recovery/coordinator.ts SILENCE_SLOTS',
+      'src/node/classroom/classState.ts MAX_STUDENTS',
+      'server/cli/options.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
+      'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'
+    ]
+  },
+  {
+    heading: 'Blocks and transactions',
+    limits: [
+      'src/core/limits.ts MAX_BLOCK_BYTES MAX_BLOCK_TRANSACTIONS MAX_PAYLOAD_BYTES MAX_MEMPOOL_TRANSACTIONS MAX_MEMPOOL_PER_SENDER EVIDENCE_WINDOW',
+      'src/core/limits.ts MAX_PLOTS MAX_PLOTS_PER_OWNER'
+    ]
+  },
+  {
+    heading: 'Memes, alliances and conflicts',
+    limits: [
+      'src/core/limits.ts MAX_RECIPE_BYTES MAX_LAYERS',
+      'src/core/social/memeRecipe.ts TEXT_RULE.maxLength CAPTION_RULE.maxLength TAG_RULE.maxLength',
+      'src/core/limits.ts MAX_MEMES MAX_REACTIONS MAX_ALLIANCES MAX_ALLIANCES_PER_AGENT MAX_RELATIONS_PER_AGENT MAX_DRAMA_EVENTS MAX_CONFLICTS MAX_BALLOTS'
+    ]
+  },
+  {
+    heading: 'What a peer may send',
+    text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](MESSAGES.md).',
+    limits: [
+      'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES MESSAGE_COST_BYTES',
+      'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
+      'src/node/runtime/peerRequests.ts MIN_TIMEOUT_MS',
+      'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_EQUIVOCATING_BLOCKS MAX_PROPOSALS_PER_PROPOSER MAX_KNOWN_PEERS',
+      'src/node/network/peerBook.ts DISTRUST_AFTER',
+      'src/platform/libp2p/gossip.ts PENALTY_SCORE',
+      'src/platform/libp2p/limits.ts PENALTY_HALF_LIFE_MS MAX_GOSSIP_BACKLOG_BYTES PING_TIMEOUT_MS'
+    ]
+  },
+  {
+    heading: 'Storage and memory',
+    limits: [
+      'src/node/storage/storeWriter.ts BUDGET_BYTES BUDGET_SHARE',
+      'src/platform/memoryStore.ts MEMORY_STORE_BYTES',
+      'src/node/storage/snapshotManager.ts SNAPSHOT_EVERY',
+      'src/node/ports.ts RETAINED_SNAPSHOTS',
+      'src/node/network/stateSync.ts STATE_SYNC_FROM',
+      'src/node/storage/storeWriter.ts MAX_WAITING_VOTES',
+      'src/node/storage/nodeFile.ts MAX_NODE_FILE_BYTES',
+      'src/core/proofs/proofFile.ts MAX_FILE_CHARS',
+      'src/platform/browser/originDb.ts MAX_KNOWN_NETWORKS',
+      'src/core/crypto/seal.ts MIN_PASSPHRASE_LENGTH'
+    ]
+  },
+  {
+    heading: 'Agents and their scripts',
+    limits: [
+      'src/agent/config/toml.ts MAX_TOML_LENGTH',
+      'src/agent/social/cycle.ts MAX_INTENTS_PER_HEIGHT',
+      'src/node/runtime/production/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
+      'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
+      'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES',
+      'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
+      'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
+      'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS'
+    ]
+  },
+  {
+    heading: 'Server',
+    limits: [
+      'server/http/frontServer.ts MAX_CONNECTIONS MAX_URL_LENGTH HEADERS_TIMEOUT_MS',
+      'server/http/relayGate.ts RELAY_LIMITS.maxSockets RELAY_LIMITS.bytesPerSecond RELAY_LIMITS.burstBytes RELAY_LIMITS.idleTimeoutMs',
+      'server/http/httpApi.ts MAX_TICK_AGE_MS',
+      'server/cli/run.ts STOP_TIMEOUT_MS'
+    ]
+  },
+  {
+    heading: 'In-browser simulator',
+    limits: ['src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS']
+  }
+]
+
+const UNITS: readonly [suffix: RegExp, text: (value: number) => string][] = [
+  [/(_MS|Ms)(\.|$)/, formatDuration],
+  [/_SECONDS$/, value => formatDuration(1000 * value)],
+  [/bytesPerSecond|BYTES_PER_SECOND/, value => `${formatBytes(value)}/s`],
+  [/BYTES|Bytes/, formatBytes]
+]
+
+function formatDuration(ms: number): string {
+  const units: [number, string][] = [
+    [3_600_000, 'h'],
+    [60_000, 'min'],
+    [1000, 's']
+  ]
+  const [unit, name] = units.find(([each]) => ms >= each && ms % each === 0) ?? (ms > 1000 ? [1000, 's'] : [1, 'ms'])
+  return `${ms / unit} ${name}`
+}
+
+function formatBytes(bytes: number): string {
+  if (bytes % 1_000_000 === 0) return `${bytes / 1_000_000} MB`
+  if (bytes % 2 ** 20 === 0) return `${bytes / 2 ** 20} MiB`
+  return bytes % 1024 === 0 ? `${bytes / 1024} KiB` : `${bytes.toLocaleString('en-US')} bytes`
+}
+
+const formatValue = (name: string, value: number): string => (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
+
+/** Splits a comment of the form "what it limits: why" into two table cells. */
+function splitComment(comment: string): [what: string, why: string] | null {
+  const [, what, why] = /^(.+?): (.+)$/.exec(comment) ?? []
+  return what === undefined || why === undefined ? null : [what, why.charAt(0).toUpperCase() + why.slice(1)]
+}
+
+/**
+ * @throws if a listed constant is missing from its file, or its comment does not have the form
+ *   "what it limits: why"
+ */
+export function renderLimitsPage(root: string): string {
+  const reader = new ConstantReader(root)
+  const renderRows = (line: string): string[] => {
+    const [file = '', ...names] = line.split(' ')
+    const numbers = new Map(reader.numbersOf(file).map(number => [number.name, number]))
+    return names.map(name => {
+      const number = numbers.get(name)
+      const cells = splitComment(number?.comment ?? '')
+      if (number === undefined || cells === null) throw new Error(`${file} must define ${name} with a comment of the form "what it limits: why".`)
+      return `| ${cells[0]} | [${formatValue(name, number.value)}](../${file}) | ${cells[1]} |`
+    })
+  }
+  const sections = SECTIONS.map(({ heading, text, limits }) =>
+    [`## ${heading}`, '', ...(text === undefined ? [] : [text, '']), '| Limit | Value | Reason |', '|---|---|---|', ...limits.flatMap(renderRows), ''].join('\n')
+  )
+  return `# Limits
+
+This page lists the limits that a user, a peer, a class or a node's storage can reach. It is generated from the source by \`npm run catalogue -- --write\`; do not edit it. A test checks that every other numeric constant in the source also has an explanatory comment.
+
+${sections.join('\n')}
+## Data without a fixed limit
+
+- **Final blocks on an archive node.** A server stores every block until its disk is full. It then prunes the blocks below the newest snapshot, reports this and continues. A tab prunes as soon as its site exceeds
+  the storage budget. If pruning does not free enough space, the node abstains and retries its latest vote records until a write succeeds. Blocks that become final in the meantime are held in memory.
+- **Signing watermarks.** The device stores one small file for each key that has ever voted in a network. These files are never deleted, because without them a node could sign a vote that conflicts with an earlier one.
+`
+}

@@ -1,0 +1,38 @@
+/** Captures the states of the lab for `npm run screenshots`. */
+import type { BrowserContext } from 'playwright-core'
+import { openPage } from '../../../e2e/support/page'
+import type { Camera } from './camera'
+
+const RUN_QUERY = 'r=midnight.lowestHash&s=7'
+const NODE_SELECTOR = '.stage .node'
+
+/**
+ * For each state: its route, the keys and buttons that lead to it, and a selector that appears when
+ * it is ready.
+ */
+const STATES: readonly { name: string; path: string; keys?: string; buttons?: readonly string[]; ready?: string }[] = [
+  { name: 'lab', path: '' },
+  { name: 'lab-many', path: `?${RUN_QUERY}&n=50&t=4130` },
+  { name: 'touch-node', path: '', keys: 'n' },
+  { name: 'touch-message', path: '', keys: 'm' },
+  { name: 'lab-torn', path: `?${RUN_QUERY}&n=5&t=6090&a=split.0-1.5900` },
+  { name: 'whatif', path: '', keys: 'no', buttons: ['See both'], ready: '[role=slider], input[type=range]' },
+  { name: 'compare', path: '', buttons: ['All rules side by side'], ready: '[aria-label="Time: Vision"]' },
+  { name: 'level', path: '/level/6' },
+  { name: 'level-map', path: '/levels', ready: 'main h2' },
+  { name: 'lessons', path: '/lessons', ready: 'main li' },
+  { name: 'rule', path: '/rule/votes-not-persisted' }
+]
+
+export async function captureLab(camera: Camera, context: BrowserContext, url: string): Promise<void> {
+  for (const { name, path, keys = '', buttons = [], ready = NODE_SELECTOR } of STATES) {
+    if (camera.only?.includes(name) === false) continue
+    const page = await openPage(context, `${url}/#/lab${path}`)
+    if (keys !== '' || buttons.length > 0) await page.locator(NODE_SELECTOR).first().waitFor()
+    for (const key of keys) await page.keyboard.press(key)
+    for (const button of buttons) await page.getByRole('button', { name: button }).click()
+    await camera.take(page, name, ready)
+    await page.close()
+  }
+  await context.close()
+}

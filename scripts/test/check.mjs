@@ -1,0 +1,29 @@
+// @ts-check
+/** `npm run check` runs all static checks, two at a time. `--only <name>` runs a single check. */
+import { parseArgs } from 'node:util'
+import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
+import { ensureInstalled } from '../build/setup.mjs'
+import { printTable, drainJobs } from '../build/runCommand.mjs'
+
+const { values } = parseArgs({ options: { only: { type: 'string' } } })
+if (values.only !== undefined && !CHECK_NAMES.includes(values.only)) {
+  console.error(`Unknown check "${values.only}". Use one of: ${CHECK_NAMES.join(', ')}.`)
+  process.exit(2)
+}
+const names = values.only === undefined ? CHECK_NAMES : [values.only]
+
+await ensureInstalled()
+
+/** @type {Map<string, {name: string, ok: boolean, seconds: number, remark: string}>} */
+const results = new Map()
+const jobs = names.map(name => async () => {
+  const { ok, seconds, timedOut, output } = await runCheck(name)
+  console.log(`\n── ${name}\n${output.trimEnd()}`)
+  results.set(name, { name, ok, seconds, remark: timedOut ? 'timed out' : '' })
+})
+await Promise.all([drainJobs(jobs), drainJobs(jobs)])
+
+console.log('')
+const table = names.flatMap(name => results.get(name) ?? [])
+printTable(table)
+process.exit(table.every(({ ok }) => ok) ? 0 : 1)

@@ -1,0 +1,65 @@
+/**
+ * Tests crash recovery. It kills running tabs, browsers and servers, erases databases, fills the
+ * disk and makes two tabs sign with one key, then prints what survived.
+ *
+ * Usage: `npm run kills [-- --renderers N --browsers N --servers N --wiped N --full N
+ * --twin-heights N --minutes M --seed S]`
+ *
+ * The exit code is 1 after a torn write, a lost final block or a double vote, or if the time limit
+ * ends the run early.
+ */
+import { parseArgs } from 'node:util'
+import { KillHarness, type KillStats } from '../../e2e/support/killHarness'
+
+const { values } = parseArgs({
+  options: {
+    renderers: { type: 'string', default: '200' },
+    browsers: { type: 'string', default: '100' },
+    servers: { type: 'string', default: '100' },
+    wiped: { type: 'string', default: '10' },
+    full: { type: 'string', default: '5' },
+    'twin-heights': { type: 'string', default: '1000' },
+    minutes: { type: 'string', default: '120' },
+    seed: { type: 'string', default: '1' }
+  }
+})
+
+const deadline = Date.now() + Number(values.minutes) * 60_000
+const harness = await KillHarness.open(Number(values.seed))
+let failures = 0
+try {
+  const rows: [string, number, (kills: number) => Promise<KillStats>][] = [
+    ['renderer crashed', Number(values.renderers), kills => harness.crashRenderers(kills)],
+    ['browser killed', Number(values.browsers), kills => harness.killBrowsers(kills)],
+    ['server killed', Number(values.servers), kills => harness.killServers(kills)],
+    ['database erased', Number(values.wiped), kills => harness.wipeDatabases(kills)],
+    ['disk full', Number(values.full), times => harness.exhaustQuota(times)]
+  ]
+  console.log('fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)')
+  for (const [fault, kills, run] of rows) {
+    const total: KillStats = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
+    if (kills === 0) continue
+    while (total.kills < kills && Date.now() < deadline) {
+      const stats = await run(1)
+      for (const key of ['kills', 'torn', 'lost', 'thrownAway', 'back'] as const) total[key] += stats[key]
+      for (const key of ['doubleVotes', 'slowestReturnMs'] as const) total[key] = Math.max(total[key], stats[key])
+    }
+    failures += total.torn + total.lost + total.doubleVotes + (kills - total.back)
+    const cells = [total.kills, total.torn, total.lost, total.doubleVotes, total.thrownAway, total.back].map((cell, i) =>
+      String(cell).padStart([5, 6, 13, 14, 23, 17][i]!)
+    )
+    console.log(`${fault.padEnd(18)}${cells.join('')}${(total.slowestReturnMs / 1000).toFixed(1).padStart(12)}`)
+  }
+  const heights = Number(values['twin-heights'])
+  if (heights > 0) {
+    const sharedKey = await harness.runWithSharedKey(heights)
+    // If neither tab ever abstained, the two never competed for the key and the run proved nothing.
+    failures += sharedKey.doubleVotes + sharedKey.forks + (sharedKey.heldBack.every(count => count === 0) ? 1 : 0)
+    console.log(
+      `two tabs with one key and no lock: ${sharedKey.heights} heights, ${sharedKey.doubleVotes} double votes, ${sharedKey.forks} conflicting final blocks; the tabs abstained at ${sharedKey.heldBack.join(' and ')} heights`
+    )
+  }
+} finally {
+  await harness.close()
+}
+process.exitCode = failures === 0 ? 0 : 1

@@ -1,0 +1,42 @@
+/** Tests .ci/run with stubs for npm and git. */
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
+import { expect, it } from 'vitest'
+import { root } from '../../build/runCommand.mjs'
+
+/** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
+function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }) {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumble-ci-'))
+  const npm = `case "$*" in --version) echo 10;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`
+  for (const [name, script] of Object.entries({ npm, git })) writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  const { status, stdout } = spawnSync('bash', [join(root, '.ci/run')], { encoding: 'utf8', env: { PATH: [folder, process.env.PATH].join(delimiter) } })
+  rmSync(folder, { recursive: true })
+  return { status, stdout, lastLine: stdout.trimEnd().split('\n').at(-1) }
+}
+
+it('sums the three steps and runs the shard that the commit hash selects', () => {
+  const { status, stdout, lastLine } = runCi({})
+  expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
+  expect(stdout).toContain('To rerun it: npm run test:all -- --shard 3/8')
+  expect(stdout).toContain('ran run test:all -- --shard 3/8')
+})
+
+it('runs the first shard outside a repository', () => {
+  expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
+})
+
+it('repeats the replay command of a failed step in the summary', () => {
+  const { stdout } = runCi({ browsers: 'echo "To replay: this"; echo "1 passed, 2 failed"; exit 1' })
+  expect(stdout.slice(stdout.indexOf('FAIL'))).toContain('To replay: this')
+})
+
+it.each([
+  ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
+  ['crashes', 'exit 1', '20 passed, 1 failed'],
+  ['prints no summary', 'true', '20 passed, 1 failed'],
+  ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
+])('fails, and still runs the shard, when a step %s', (_, browsers, lastLine) => {
+  expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
+})

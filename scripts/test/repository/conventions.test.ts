@@ -1,0 +1,212 @@
+/** Checks that the repository follows its documented conventions. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, extname, join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import ts from 'typescript'
+import { describe, expect, it } from 'vitest'
+import { WORKER_DEPENDENCIES } from '../../../vite.config'
+
+const root = fileURLToPath(new URL('../../..', import.meta.url))
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
+
+interface LockedPackage {
+  resolved?: string
+  integrity?: string
+  optionalDependencies?: Record<string, string>
+}
+
+const MAX_WORKER_LINES = 40
+const SOURCE_FOLDERS = ['src', 'workers', 'server', 'e2e', 'bench', 'scripts']
+const SOURCE_EXTENSIONS = ['.ts', '.mjs', '.svelte']
+
+/**
+ * Returns sorted paths relative to the repository root, or an empty list if the folder does not
+ * exist.
+ */
+function filesUnder(folder: string): string[] {
+  if (!existsSync(join(root, folder))) return []
+  return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+    .filter(entry => entry.isFile())
+    .map(entry => relative(root, join(entry.parentPath, entry.name)))
+    .sort()
+}
+
+const sources = SOURCE_FOLDERS.flatMap(filesUnder).filter(path => SOURCE_EXTENSIONS.includes(extname(path)))
+/** Matches tests and test-only helpers. */
+const TESTS = /\.test\.ts$|^e2e\/|^src\/platform\/(contract|sandbox\/testing)\//
+
+describe('the per-runtime tsconfig files', () => {
+  const solution = ts.parseConfigFileTextToJson('tsconfig.json', read('tsconfig.json')).config as { references: { path: string }[] }
+  const svelte: ts.FileExtensionInfo = { extension: '.svelte', isMixedContent: true, scriptKind: ts.ScriptKind.Deferred }
+  const host: ts.ParseConfigFileHost = {
+    ...ts.sys,
+    onUnRecoverableConfigFileDiagnostic: diagnostic => {
+      throw new Error(ts.flattenDiagnosticMessageText(diagnostic.messageText, '\n'))
+    }
+  }
+  const programs = solution.references.map(({ path }) => {
+    const parsed = ts.getParsedCommandLineOfConfigFile(join(root, path), {}, host, undefined, undefined, [svelte])!
+    return { path, parsed, files: new Set(parsed.fileNames.map(file => relative(root, file))) }
+  })
+
+  it('cover each source file exactly once and exclude tests', () => {
+    const owners = sources.map(file => ({ file, in: programs.filter(program => program.files.has(file)).map(program => program.path) }))
+    expect(owners.filter(owner => owner.in.length !== (TESTS.test(owner.file) ? 0 : 1))).toEqual([])
+    expect(sources.length).toBeGreaterThan(0)
+  })
+
+  it('are all referenced by tsconfig.json', () => {
+    const present = readdirSync(root).filter(name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json')
+    expect(solution.references.map(({ path }) => path.slice(2)).sort()).toEqual(present.sort())
+  })
+
+  it('give the core and the simulator neither DOM nor Node.js types', () => {
+    const { parsed, files } = programs.find(({ path }) => path === './tsconfig.core.json')!
+    for (const file of ['src/core/encoding/codec.ts', 'src/node/full/nodeCore.ts', 'src/sim/engine/simulation.ts']) expect(files).toContain(file)
+    const { options } = parsed
+    expect(options.lib).toEqual(['lib.es2023.d.ts'])
+    expect(options.types).toEqual([])
+  })
+})
+
+describe('documentation', () => {
+  const documents = ['README.md', 'CONTRIBUTING.md', ...filesUnder('docs').filter(path => path.endsWith('.md'))].filter(path => existsSync(join(root, path)))
+  const withoutCode = (text: string) => text.replaceAll(/^(```|~~~)[\s\S]*?^\1/gm, '').replaceAll(/`[^`\n]*`/g, '')
+  /**
+   * Returns the heading ids of a file as code hosts generate them: lower case, without punctuation,
+   * and with hyphens for spaces.
+   */
+  const anchors = (path: string) =>
+    [...read(path).matchAll(/^#{1,6}\s+(.+)$/gm)].map(([, title]) =>
+      title!
+        .toLowerCase()
+        .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
+        .trim()
+        .replaceAll(/\s/g, '-')
+    )
+
+  it.each(documents)('%s has no broken relative links', path => {
+    const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)].map(match => match[1]!).filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
+    const broken = targets.filter(target => {
+      const [file = '', anchor] = target.split('#')
+      const where = file === '' ? path : relative(root, join(root, dirname(path), decodeURIComponent(file)))
+      if (!existsSync(join(root, where))) return true
+      return anchor !== undefined && where.endsWith('.md') && !anchors(where).includes(anchor)
+    })
+    expect(broken).toEqual([])
+  })
+
+  it.each(documents)('%s mentions only npm scripts that exist', path => {
+    const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
+    const shown = [...read(path).matchAll(/\bnpm (?:run ([\w:-]+)|(start|test)\b)/g)].map(([, run, short]) => (run ?? short)!)
+    expect(shown.filter(name => !(name in scripts))).toEqual([])
+  })
+})
+
+describe('package manifest', () => {
+  it('has scripts that refer only to existing files', () => {
+    const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
+    const files = Object.values(scripts).flatMap(command => command.split(' ').filter(word => /^[\w./-]+\/[\w./-]+\.(mjs|ts)$/.test(word)))
+    expect(files.length).toBeGreaterThan(0)
+    expect(files.filter(file => !existsSync(join(root, file)))).toEqual([])
+  })
+
+  const { packages } = JSON.parse(read('package-lock.json')) as { packages: Record<string, LockedPackage> }
+
+  it('has a lock file with a checksum for every package and no registry URLs', () => {
+    const addresses = Object.values(packages).flatMap(each => each.resolved ?? [])
+    expect(addresses).toEqual([])
+    const withoutChecksum = Object.entries(packages).filter(([path, each]) => path !== '' && !each.integrity)
+    expect(withoutChecksum.map(([path]) => path)).toEqual([])
+  })
+
+  it('locks the optional binaries of every platform, because npm 11 fails to install if any is missing', () => {
+    const names = new Set(Object.keys(packages).map(path => path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length)))
+    const missing = Object.values(packages).flatMap(each => Object.keys(each.optionalDependencies ?? {}).filter(name => !names.has(name)))
+    expect(missing).toEqual([])
+  })
+})
+
+describe('source conventions', () => {
+  it('WORKER_DEPENDENCIES lists every package that workers import', () => {
+    const inWorkers = sources.filter(
+      path => /^(workers|src\/(core|agent|node|sim|bridge|platform|tab))\//.test(path) && !/\.test\.ts$|\/(server|contract|testing)\/|nodeFast/.test(path)
+    )
+    const imported = inWorkers
+      .filter(path => !['src/sim/cli/main.ts', 'src/sim/cli/fuzz.ts'].includes(path))
+      .flatMap(path => [
+        ...read(path).matchAll(/^(?:import(?! type)|export(?! type)) [^'\n]*?from '([^.'][^']*)'|^import '([^.'][^']*)'|\bimport\('([^.'][^']*)'\)/gm)
+      ])
+      .map(([, from, bare, lazy]) => (from ?? bare ?? lazy)!)
+    expect(imported.length).toBeGreaterThan(0)
+    expect([...new Set(imported)].filter(name => !WORKER_DEPENDENCIES.includes(name))).toEqual([])
+  })
+
+  it('every comment that disables a lint rule gives a reason', () => {
+    const unexplained = sources.flatMap(path =>
+      read(path)
+        .split('\n')
+        .map((line, index) => ({ line, at: `${path}:${index + 1}` }))
+        .filter(({ line }) => /(\/\/|\/\*|<!--)\s*(es|ox)lint-disable/.test(line) && !/ -- \S/.test(line))
+        .map(({ at }) => at)
+    )
+    expect(unexplained).toEqual([])
+  })
+
+  it('light-dark() appears only in style sheets, where the build transpiles it for 2023 browsers', () => {
+    const styled = sources.filter(path => path.endsWith('.svelte') && /light-dark\(/.test(read(path).replace(/<style>[^]*<\/style>/, '')))
+    expect(styled).toEqual([])
+  })
+
+  it('every file in workers/ is a short entry point', () => {
+    const files = filesUnder('workers')
+    expect(files.filter(path => !path.endsWith('.worker.ts') || read(path).trimEnd().split('\n').length > MAX_WORKER_LINES)).toEqual([])
+  })
+})
+
+describe('synchronous protocol code', () => {
+  /** The drivers that may await. Every other file in these folders must be synchronous. */
+  const DRIVERS = [
+    'src/node/runtime/nodeRuntime.ts',
+    'src/node/runtime/liveNode.ts',
+    'src/node/runtime/inboundVerifier.ts',
+    'src/node/runtime/submitSignedTransaction.ts',
+    'src/node/runtime/peerRequests.ts',
+    'src/node/runtime/blocks/blockQueries.ts',
+    'src/node/runtime/blocks/fetchOldBlock.ts',
+    'src/node/runtime/light/lightRuntime.ts',
+    'src/node/runtime/light/startingCheckpoint.ts',
+    'src/node/runtime/light/eraCache.ts',
+    'src/node/runtime/light/proofQueries.ts',
+    'src/node/storage/storedHeaders.ts',
+    'src/node/runtime/classroom/classHost.ts',
+    'src/node/storage/storeWriter.ts',
+    'src/node/storage/openCore.ts',
+    'src/node/storage/inFlight.ts',
+    'src/node/runtime/blocks/checkpointLabels.ts',
+    'src/node/storage/nodeFile.ts',
+    'src/node/storage/storedChain.ts',
+    'src/node/storage/keyLock.ts',
+    'src/node/storage/store/backendStore.ts',
+    'src/node/storage/store/watermarkGuard.ts',
+    'src/node/storage/store/watermarkStore.ts',
+    'src/node/runtime/network/serveRange.ts',
+    'src/node/runtime/plots/plotFile.ts',
+    'src/node/runtime/plots/plotService.ts',
+    'src/node/runtime/plots/memoryFolder.ts',
+    'src/node/runtime/plots/miner.ts',
+    'src/node/runtime/network/divergenceMonitor.ts',
+    'src/node/runtime/social/gallery.ts',
+    'src/node/runtime/views/publisher.ts',
+    'src/node/runtime/production/agentRunner.ts',
+    'src/node/runtime/production/ownAgent.ts',
+    'src/node/ports.ts'
+  ]
+
+  it('never awaits, so no other task can run between reading and writing the state', () => {
+    const files = ['src/core', 'src/agent', 'src/node'].flatMap(filesUnder).filter(path => path.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(path))
+    expect(files.length).toBeGreaterThan(60)
+    const asyncFiles = files.filter(path => !DRIVERS.includes(path) && /\bawait\b|\basync\b/.test(read(path).replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')))
+    expect(asyncFiles).toEqual(['src/core/crypto/verifier.ts'].filter(path => asyncFiles.includes(path)))
+  })
+})

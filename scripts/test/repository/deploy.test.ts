@@ -1,0 +1,102 @@
+/**
+ * Checks that the commands and settings in Containerfile and deploy/quorumble.service exist in the
+ * product. The tests run neither a container engine nor systemd.
+ */
+import { spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { describe, expect, it } from 'vitest'
+import { readOptions } from '../../../server/cli/options'
+
+const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
+const { bin, engines } = JSON.parse(read('package.json')) as { bin: Record<string, string>; engines: { node: string } }
+const [command] = Object.keys(bin)
+const page = read('docs/SERVER.md')
+
+/** Parses environment settings in the form `A=1 B=2`, which both files use. */
+const parseSettings = (text: string): Record<string, string> => Object.fromEntries(text.split(' ').map(each => each.split('=') as [string, string]))
+
+/**
+ * Parses `env` with the server's option parser, and also returns the variable names that the parser
+ * read.
+ */
+function readServerOptions(env: Record<string, string>) {
+  const known = new Set<string>()
+  const watched = new Proxy(env, {
+    get: (target, name: string) => {
+      known.add(name)
+      return target[name]
+    }
+  })
+  return { options: readOptions([], watched), known: [...known] }
+}
+
+it('the server reads every environment variable that docs/SERVER.md mentions', () => {
+  const named = [...page.matchAll(/`(QUORUMBLE_[A-Z_]+)/g)].map(match => match[1]!)
+  expect(readServerOptions({}).known).toEqual(expect.arrayContaining(named))
+  expect(named.length).toBeGreaterThan(10)
+})
+
+describe('Containerfile', () => {
+  const text = read('Containerfile')
+  const stages = text.split(/^(?=FROM )/m).slice(1)
+  const last = stages.at(-1)!
+  const instruction = (keyword: string, stageText = last) => new RegExp(`^${keyword} (.+)$`, 'm').exec(stageText)?.[1] ?? ''
+  const { options, known } = readServerOptions(parseSettings(instruction('ENV')))
+
+  it('sets only variables that the server reads, and configures the declared volume and port', () => {
+    expect(known).toEqual(expect.arrayContaining(Object.keys(parseSettings(instruction('ENV')))))
+    expect(options).toMatchObject({ host: '0.0.0.0', port: Number(instruction('EXPOSE')), dataDirectory: instruction('VOLUME') })
+  })
+
+  it('runs as a non-root user that owns the volume', () => {
+    expect(instruction('USER')).toMatch(/^(?!root|0\b)\w+$/)
+    expect(last).toContain(`chown ${instruction('USER')}:${instruction('USER')} ${instruction('VOLUME')}\n`)
+  })
+
+  it('starts the command from its npm install path on a supported Node version', () => {
+    const prefix = /npm install --global --prefix (\S+)/.exec(stages[0]!)![1]!
+    expect(instruction('COPY')).toBe(`--from=build ${prefix} ${prefix}`)
+    expect(JSON.parse(instruction('ENTRYPOINT'))).toEqual([`${prefix}/bin/${command}`])
+    const images = stages.map(stage => /^FROM node:(\d+)-slim/.exec(stage)![1])
+    expect(new Set(images).size).toBe(1)
+    expect(Number(images[0])).toBeGreaterThan(Number(/\d+/.exec(engines.node)![0]))
+  })
+
+  it.each([
+    [200, 0],
+    [503, 1]
+  ])('maps status %i from /healthz to health check exit code %i', async (status, code) => {
+    const [program, ...args] = JSON.parse(/^HEALTHCHECK .*?CMD (\[.+\])$/m.exec(last)![1]!) as string[]
+    const server = createServer((request, response) => response.writeHead(request.url === '/healthz' ? status : 404).end())
+    await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+    const child = spawn(process.execPath, args, { env: { ...process.env, PORT: String((server.address() as AddressInfo).port) } })
+    const exitCode = await new Promise(resolve => child.once('close', resolve))
+    server.close()
+    expect([program, exitCode]).toEqual(['node', code])
+  })
+})
+
+describe('quorumble.service', () => {
+  const unit = read('deploy/quorumble.service')
+  const entry = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(unit)?.[1] ?? ''
+
+  it('starts the command from the install path given in docs/SERVER.md', () => {
+    const prefix = /npm install --global --prefix (\S+)/.exec(page)![1]!
+    expect(entry('ExecStart')).toBe(`${prefix}/bin/${command}`)
+  })
+
+  it('sets only variables that the server reads, and stores data in its state directory', () => {
+    const { options, known } = readServerOptions(parseSettings(entry('Environment')))
+    const examples = [...unit.matchAll(/\b((?:QUORUMBLE_)?[A-Z]{4,})=\S/g)].map(match => match[1]!)
+    expect(known).toEqual(expect.arrayContaining([...Object.keys(parseSettings(entry('Environment'))), ...examples]))
+    expect(options).toMatchObject({ host: '127.0.0.1', dataDirectory: `/var/lib/${entry('StateDirectory')}` })
+  })
+
+  it('runs as an unprivileged user, with a stop timeout longer than the server’s own', () => {
+    expect([entry('DynamicUser'), entry('User'), entry('CapabilityBoundingSet')]).toEqual(['yes', '', ''])
+    const stopTimeoutMs = Number(/STOP_TIMEOUT_MS = ([\d_]+)/.exec(read('server/cli/run.ts'))![1]!.replaceAll('_', ''))
+    expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(stopTimeoutMs)
+  })
+})

@@ -1,0 +1,260 @@
+/** Checks that the rules in .dependency-cruiser.cjs allow and reject the intended imports. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { dirname, join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { cruise, type ICruiseOptions, type ICruiseResult, type IForbiddenRuleType } from 'dependency-cruiser'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+
+const rules = createRequire(import.meta.url)('../../../.dependency-cruiser.cjs') as { forbidden: IForbiddenRuleType[]; options: ICruiseOptions }
+
+/** Packages that the cases import. The test creates a stub for each. */
+const PACKAGES = ['@chainsafe/ssz', '@noble/hashes', '@noble/ed25519', 'libp2p', '@libp2p/noise', 'idb', 'comlink', 'classic-level', 'svelte', 'chess.js']
+
+/** Files that the cases import. The test creates a stub for each. */
+const TARGETS = [
+  'src/core/schema.ts',
+  'src/core/engine.ts',
+  'src/core/encoding/bytes.ts',
+  'src/core/crypto/field.ts',
+  'src/core/crypto/insecureSigner.ts',
+  'src/core/families/midnight/rules.ts',
+  'src/core/families/chaos/rules.ts',
+  'src/agent/producer.ts',
+  'src/node/ports.ts',
+  'src/node/full/nodeCore.ts',
+  'src/node/clock.ts',
+  'src/node/storage/store/transaction.ts',
+  'src/sim/engine/simulation.ts',
+  'src/platform/browser/rtcBroker.ts',
+  'src/platform/server/http.ts',
+  'src/bridge/views.ts',
+  'src/bridge/api.ts',
+  'src/bridge/client.ts',
+  'src/bridge/lab.ts',
+  'src/app/glyphs.ts',
+  'src/tab/nodeService.ts',
+  'workers/node.worker.ts',
+  'server/main.ts'
+]
+
+/**
+ * Each case lists the importing file, the target, the kind of import and the rule that must reject
+ * it (null if it is allowed).
+ */
+const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | null][] = [
+  ['src/core/a.ts', 'src/core/engine.ts', 'value', null],
+  ['src/core/a.ts', '@noble/hashes', 'value', null],
+  ['src/core/a.ts', '@chainsafe/ssz', 'value', null],
+  ['src/core/a.ts', 'libp2p', 'value', 'core'],
+  ['src/core/a.ts', 'node:fs', 'value', 'core'],
+  ['src/core/a.ts', 'src/node/ports.ts', 'type', 'core'],
+  ['src/core/a.ts', 'src/core/families/chaos/rules.ts', 'value', 'no-family-import-in-core'],
+  ['src/core/families/registry.ts', 'src/core/families/chaos/rules.ts', 'value', null],
+  ['src/core/families/midnight/a.ts', 'src/core/engine.ts', 'value', null],
+  ['src/core/families/midnight/a.ts', 'src/core/families/midnight/rules.ts', 'value', null],
+  ['src/core/families/midnight/a.ts', 'src/core/families/chaos/rules.ts', 'type', 'no-cross-family-import'],
+  ['src/core/crypto/secretKey.ts', 'src/core/crypto/field.ts', 'value', 'secret-keys-use-library-curve'],
+  ['src/sim/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', null],
+  ['src/node/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', 'insecure-signer-is-for-simulations'],
+  ['src/tab/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', 'insecure-signer-is-for-simulations'],
+  ['server/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', 'insecure-signer-is-for-simulations'],
+  ['src/agent/a.ts', 'src/core/schema.ts', 'value', null],
+  ['src/agent/a.ts', 'src/bridge/views.ts', 'type', null],
+  ['src/agent/a.ts', 'src/core/engine.ts', 'type', null],
+  ['src/agent/a.ts', 'src/core/engine.ts', 'value', 'agent-types-only'],
+  ['src/agent/a.ts', 'src/node/full/nodeCore.ts', 'type', 'agent'],
+  ['src/node/a.ts', 'src/agent/producer.ts', 'value', null],
+  ['src/node/a.ts', 'src/core/engine.ts', 'value', null],
+  ['src/node/a.ts', 'src/bridge/views.ts', 'type', null],
+  ['src/node/a.ts', 'src/bridge/api.ts', 'type', null],
+  ['src/node/a.ts', 'src/bridge/api.ts', 'value', 'node-types-only'],
+  ['src/node/a.ts', 'src/bridge/client.ts', 'type', 'node'],
+  ['src/node/a.ts', 'src/platform/browser/rtcBroker.ts', 'type', 'node'],
+  ['src/node/a.ts', 'src/sim/engine/simulation.ts', 'type', 'node'],
+  ['src/node/storage/store/a.ts', 'src/node/ports.ts', 'value', null],
+  ['src/node/storage/store/a.ts', 'src/node/full/nodeCore.ts', 'value', 'store'],
+  ['src/node/storage/store/a.ts', 'src/core/engine.ts', 'type', 'store'],
+  ['src/sim/a.ts', 'src/node/full/nodeCore.ts', 'value', null],
+  ['src/sim/a.ts', 'src/bridge/views.ts', 'type', null],
+  ['src/sim/a.ts', 'src/bridge/lab.ts', 'value', null],
+  ['src/sim/a.ts', 'src/platform/browser/rtcBroker.ts', 'value', 'sim'],
+  ['src/sim/a.ts', 'node:fs', 'value', 'sim'],
+  ['src/sim/cli/main.ts', 'node:fs', 'value', null],
+  ['src/sim/cli/main.ts', 'src/platform/server/http.ts', 'value', 'sim-drivers'],
+  ['src/platform/browser/a.ts', 'src/node/ports.ts', 'value', null],
+  ['src/platform/browser/a.ts', 'src/node/clock.ts', 'type', null],
+  ['src/platform/browser/a.ts', 'src/node/storage/store/transaction.ts', 'value', null],
+  ['src/platform/browser/a.ts', 'libp2p', 'value', null],
+  ['src/platform/browser/a.ts', '@libp2p/noise', 'value', null],
+  ['src/platform/browser/a.ts', 'idb', 'value', null],
+  ['src/platform/browser/a.ts', 'src/core/engine.ts', 'type', null],
+  ['src/platform/browser/a.ts', 'src/core/engine.ts', 'value', 'platform-browser-types-only'],
+  ['src/platform/browser/a.ts', 'src/node/full/nodeCore.ts', 'value', 'platform-browser'],
+  ['src/platform/browser/a.ts', 'node:fs', 'value', 'platform-browser'],
+  ['src/platform/browser/a.ts', 'src/platform/server/http.ts', 'value', 'no-server-code-in-browser'],
+  ['src/platform/server/a.ts', 'node:fs', 'value', null],
+  ['src/platform/server/a.ts', 'classic-level', 'value', null],
+  ['src/platform/server/a.ts', 'src/node/storage/store/transaction.ts', 'value', null],
+  ['src/platform/server/a.ts', 'src/platform/browser/rtcBroker.ts', 'value', 'platform-server'],
+  ['src/bridge/a.ts', 'comlink', 'value', null],
+  ['src/bridge/a.ts', 'src/node/full/nodeCore.ts', 'type', null],
+  ['src/bridge/a.ts', 'src/node/full/nodeCore.ts', 'value', 'bridge-types-only'],
+  ['src/bridge/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
+  ['src/app/a.ts', 'src/bridge/views.ts', 'value', null],
+  ['src/app/a.ts', 'svelte', 'value', null],
+  ['src/app/a.ts', 'src/core/engine.ts', 'type', null],
+  ['src/app/a.ts', 'src/core/encoding/bytes.ts', 'value', 'app-types-only'],
+  ['src/app/a.ts', 'src/platform/browser/rtcBroker.ts', 'value', 'app'],
+  ['src/app/a.ts', 'libp2p', 'value', 'app'],
+  ['src/app/session/rtcWire.ts', 'src/platform/browser/rtcBroker.ts', 'value', null],
+  ['src/tab/a.ts', 'src/node/full/nodeCore.ts', 'value', null],
+  ['src/tab/a.ts', 'src/platform/browser/rtcBroker.ts', 'value', null],
+  ['src/tab/a.ts', 'src/sim/engine/simulation.ts', 'value', 'tab'],
+  ['src/tab/a.ts', 'src/platform/server/http.ts', 'value', 'no-server-code-in-browser'],
+  ['src/tab/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
+  ['src/app/a.ts', 'src/tab/nodeService.ts', 'value', 'app'],
+  ['workers/a.worker.ts', 'src/node/full/nodeCore.ts', 'value', null],
+  ['workers/a.worker.ts', 'src/platform/browser/rtcBroker.ts', 'value', null],
+  ['workers/a.ts', 'src/node/full/nodeCore.ts', 'value', null],
+  ['workers/a.ts', 'src/sim/engine/simulation.ts', 'value', null],
+  ['workers/a.ts', 'src/bridge/views.ts', 'value', null],
+  ['workers/a.ts', 'src/app/glyphs.ts', 'type', 'no-import-of-app'],
+  ['workers/a.worker.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
+  ['workers/a.worker.ts', 'src/platform/server/http.ts', 'value', 'no-server-code-in-browser'],
+  ['server/a.ts', 'src/platform/server/http.ts', 'value', null],
+  ['server/a.ts', 'src/bridge/views.ts', 'type', null],
+  ['server/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
+  ['src/node/a.ts', 'server/main.ts', 'value', 'no-import-of-entry-points'],
+  ['e2e/a.spec.ts', 'src/core/encoding/bytes.ts', 'value', 'no-source-import-in-e2e'],
+  ['e2e/a.spec.ts', 'server/main.ts', 'value', 'no-source-import-in-e2e'],
+  ['src/core/a.ts', 'chess.js', 'value', 'declared']
+]
+
+let folder = ''
+/** Maps `importing file → target` to the names of the violated rules. */
+const violatedRules = new Map<string, string[]>()
+
+const write = (path: string, text: string) => {
+  mkdirSync(dirname(join(folder, path)), { recursive: true })
+  writeFileSync(join(folder, path), text)
+}
+
+/**
+ * Gives each case its own file, so that violations can be attributed to it. The name keeps the
+ * folder and suffix that the rules match.
+ */
+const caseFile = (from: string, index: number) => (from.endsWith('/a.ts') ? from.replace('/a.ts', `/case${index}.ts`) : from.replace('/a.', `/case${index}.`))
+const importOf = (from: string, to: string) =>
+  /^(src|workers|server)\//.test(to) ? `./${relative(dirname(from), to)}`.replace('./..', '..').replace(/\.ts$/, '') : to
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'quorumble-imports-'))
+  const declared = PACKAGES.filter(name => name !== 'chess.js')
+  write('package.json', JSON.stringify({ type: 'module', dependencies: Object.fromEntries(declared.map(name => [name, '1.0.0'])) }))
+  write('tsconfig.base.json', JSON.stringify({ compilerOptions: { module: 'ESNext', moduleResolution: 'bundler' } }))
+  for (const name of PACKAGES) {
+    write(`node_modules/${name}/package.json`, JSON.stringify({ name, version: '1.0.0', type: 'module', main: 'index.js' }))
+    write(`node_modules/${name}/index.js`, 'export const x = 1\n')
+  }
+  for (const path of TARGETS) write(path, 'export const x = 1\nexport type X = number\n')
+  const lines = new Map<string, string[]>()
+  CASES.forEach(([from, to, kind], index) => {
+    const file = caseFile(from, index)
+    const path = importOf(file, to)
+    const line =
+      kind === 'type'
+        ? `import type { X as X${index} } from '${path}'\nexport type Y${index} = X${index}`
+        : `import { x as x${index} } from '${path}'\nexport const y${index} = x${index}`
+    lines.set(file, [...(lines.get(file) ?? []), line])
+  })
+  for (const [file, each] of lines) write(file, `${each.join('\n')}\n`)
+  const options: ICruiseOptions = { ...rules.options, baseDir: folder, validate: true, ruleSet: { forbidden: rules.forbidden } }
+  const { output } = await cruise(['src', 'workers', 'server', 'e2e'], options)
+  for (const violation of (output as ICruiseResult).summary.violations) {
+    const key = `${violation.from} → ${violation.to}`
+    violatedRules.set(key, [...(violatedRules.get(key) ?? []), violation.rule.name])
+  }
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+describe('import rules', () => {
+  it.each(CASES.map((each, index) => [...each, index] as const))('%s importing %s as a %s violates: %s', (from, to, _kind, rule, index) => {
+    const file = caseFile(from, index)
+    const violated = [...violatedRules].filter(([key]) => key.startsWith(`${file} → `) && sameTarget(key.split(' → ')[1]!, to)).flatMap(([, names]) => names)
+    if (rule === null) expect(violated).toEqual([])
+    else expect(violated).toContain(rule)
+  })
+})
+
+/**
+ * The report identifies a package by its entry file, and a Node.js module by its name without
+ * `node:`.
+ */
+function sameTarget(reported: string, to: string): boolean {
+  return reported === to || reported === to.replace(/^node:/, '') || reported.startsWith(`node_modules/${to}/`)
+}
+
+/**
+ * The protocol files that the page may bundle. The agent form is generated from the configuration
+ * schema, so the page needs that schema and its dependencies. It also parses pasted text and class
+ * codes.
+ */
+const ALLOWED_IN_PAGE = [
+  ...['config', 'lines', 'noToml', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
+  'src/agent/script/view.ts',
+  ...['bytes', 'limits', 'classLetters', 'names', 'pasted', 'result', 'taste/personalities'].map(name => `src/core/${name}.ts`)
+]
+
+type Modules = Map<string, ICruiseResult['modules'][number]>
+
+/** Loads the dependency graph of the files in these folders. */
+async function loadModules(...folders: string[]): Promise<Modules> {
+  const root = fileURLToPath(new URL('../../..', import.meta.url))
+  const { output } = await cruise(folders, { ...rules.options, baseDir: root })
+  return new Map((output as ICruiseResult).modules.map(each => [each.source, each]))
+}
+
+/**
+ * Returns every file that the `starts` files load at run time.
+ * @param includeDynamic whether to follow dynamic imports
+ */
+function reachableFrom(modules: Modules, starts: readonly string[], includeDynamic: boolean): string[] {
+  for (const start of starts) expect(modules.has(start), start).toBe(true)
+  const reached = new Set(starts)
+  for (const source of reached) {
+    for (const { dependencyTypes, dynamic, resolved } of modules.get(source)?.dependencies ?? [])
+      if (!dependencyTypes.includes('type-only') && (includeDynamic || !dynamic)) reached.add(resolved)
+  }
+  expect(reached.size).toBeGreaterThan(starts.length)
+  return [...reached].sort()
+}
+
+it('the page bundles no core, node, agent or simulator code except the lazily loaded agent schema and its helpers', async () => {
+  const modules = await loadModules('src/app')
+  const protocolFiles = (includeDynamic: boolean): string[] => reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source => /^src\/(core|node|agent|sim)\//.test(source))
+  expect(protocolFiles(false)).toEqual([])
+  expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
+})
+
+/**
+ * The modules of the miner in the original design. Each row lists a module's entry files here and
+ * the files that it must not load.
+ */
+const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
+  ['blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
+  ['networking', ['src/platform/libp2p/libp2pNetwork.ts'], /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//],
+  ['plots and proofs', ['src/node/runtime/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state))\//],
+  ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
+]
+
+it('the miner’s modules are independent of each other, even through indirect imports', async () => {
+  const modules = await loadModules('src/core', 'src/node', 'src/platform')
+  // Validation uses the plot rules, but core must not depend on plot storage or on networking.
+  for (const [row, starts, forbidden] of MINER_MODULES)
+    expect(
+      reachableFrom(modules, starts, true).filter(source => forbidden.test(source)),
+      row
+    ).toEqual([])
+})

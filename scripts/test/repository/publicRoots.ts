@@ -1,0 +1,172 @@
+/**
+ * Lists where stored and public names are declared. Update the path or the declaration name when
+ * code moves. Category and label keys appear in vectors/publicNames.json and must not change.
+ */
+
+/**
+ * - `data`: fields and string values of a type; functions are skipped because JSON omits them.
+ * - `api`: the same, plus methods with their parameters and results.
+ * - `values`: only the string values of a type.
+ * - `objects`: fields of every object literal inside a declaration.
+ * - `strings`: string and template literals inside a declaration.
+ * - `json`: fields of everything that the file passes to `JSON.stringify`.
+ * - `ssz`: fields of the file's top-level SSZ schemas.
+ * - `flags`: options that the file passes to `parseArgs`.
+ * - `exports`: the file's exported values and types.
+ */
+export type Root =
+  | readonly [kind: 'data' | 'api' | 'values' | 'objects' | 'strings', file: string, declaration: string]
+  | readonly [kind: 'json' | 'ssz' | 'flags' | 'exports', file: string]
+
+/**
+ * The folders to search for hash tags, environment variables and names that contain the product's
+ * name.
+ */
+export const SOURCE_FOLDERS = ['src', 'server', 'workers']
+/** The function whose first argument is a hash tag. */
+export const TAGGED_HASH_FUNCTION = 'taggedHash'
+/** Run files store a mutant by name, so the fields of the object are internal. */
+export const OPAQUE_FIELDS = ['mutant']
+
+export const ROOTS: Record<string, Record<string, Root>> = {
+  library: { exports: ['exports', 'server/library/library.ts'] },
+  commands: {
+    subcommands: ['objects', 'server/cli/command.ts', 'inOneSentence'],
+    server: ['flags', 'server/cli/options.ts'],
+    agent: ['flags', 'server/cli/agentCommand.ts'],
+    mine: ['flags', 'server/cli/mineCommand.ts'],
+    sim: ['flags', 'src/sim/cli/main.ts']
+  },
+  api: {
+    startNode: ['api', 'server/library/library.ts', 'startNode'],
+    signTransaction: ['api', 'server/library/library.ts', 'signTransaction'],
+    newKey: ['api', 'server/library/library.ts', 'newKey'],
+    console: ['api', 'src/app/session/consoleApi.ts', 'QuorumbleConsole'],
+    httpMining: ['data', 'server/http/httpApi.ts', 'MiningAnswer'],
+    httpBootstrap: ['data', 'server/http/httpApi.ts', 'Bootstrap'],
+    httpWitness: ['data', 'server/http/httpApi.ts', 'WitnessAnswer'],
+    httpHealth: ['objects', 'server/http/httpApi.ts', 'health'],
+    httpList: ['data', 'src/bridge/views.ts', 'ListPage'],
+    httpListName: ['values', 'src/bridge/views.ts', 'ListName'],
+    httpError: ['objects', 'server/http/responses.ts', 'sendError'],
+    httpSpaceStream: ['json', 'server/http/spaceStream.ts'],
+    httpAgents: ['data', 'src/node/runtime/views/listing.ts', 'agents']
+  },
+  classroom: {
+    call: ['data', 'src/bridge/classroom.ts', 'ClassCall'],
+    reply: ['data', 'src/bridge/classroom.ts', 'ClassReply'],
+    change: ['data', 'src/bridge/classroom.ts', 'ClassUpdate'],
+    channel: ['data', 'src/bridge/classroom.ts', 'ClassChannelMessage'],
+    student: ['data', 'src/bridge/classroom.ts', 'StudentMessage'],
+    signed: ['data', 'src/bridge/classroom.ts', 'SignedPayload'],
+    teacher: ['data', 'src/bridge/classroom.ts', 'TeacherCommand'],
+    port: ['data', 'src/bridge/classroom.ts', 'NetworkCommand'],
+    teacherRequest: ['json', 'src/app/features/classroom/classClient.svelte.ts'],
+    studentRequest: ['json', 'src/app/features/classroom/studentClient.svelte.ts'],
+    savedClass: ['json', 'src/app/features/classroom/classHistory.svelte.ts'],
+    frame: ['data', 'src/bridge/classroom.ts', 'ClassFrame'],
+    classFile: ['json', 'src/node/runtime/classroom/classRecord.ts']
+  },
+  scripts: {
+    view: ['data', 'src/agent/script/view.ts', 'ScriptView'],
+    decision: ['strings', 'src/agent/script/decision.ts', 'DECISION_FIELDS'],
+    ordering: ['values', 'src/agent/script/decision.ts', 'Ordering'],
+    socialDecision: ['data', 'src/agent/script/decision.ts', 'SocialDecision'],
+    transfer: ['data', 'src/agent/script/decision.ts', 'transfers'],
+    personality: ['data', 'src/core/social/personalities.ts', 'Personality'],
+    labFunctions: ['strings', 'src/sim/lab/customRules.ts', 'FUNCTIONS'],
+    labRank: ['data', 'src/sim/lab/customRules.ts', 'args'],
+    labTaste: ['data', 'src/sim/lab/customRules.ts', 'block'],
+    labLie: ['data', 'src/sim/lab/customRules.ts', 'what'],
+    labCall: ['objects', 'src/sim/lab/customRules.ts', 'viewOf']
+  },
+  links: {
+    labKeys: ['strings', 'src/bridge/labLink.ts', 'formatLabLink'],
+    labActions: ['values', 'src/bridge/lab.ts', 'LabAction'],
+    roomKeys: ['strings', 'src/app/shell/routes.ts', 'roomHref'],
+    sharedAgent: ['json', 'src/app/features/agent/agentLink.ts']
+  },
+  recordings: {
+    line: ['json', 'src/sim/engine/recording.ts'],
+    encoding: ['objects', 'src/sim/engine/recording.ts', 'toPlain'],
+    message: ['objects', 'src/sim/engine/recording.ts', 'encodeMessages'],
+    opening: ['data', 'src/node/storage/openCore.ts', 'Opening'],
+    input: ['data', 'src/node/full/messages.ts', 'Input'],
+    // A recording holds the hash of each effect's JSON, so the order of its keys matters too.
+    effect: ['data', 'src/node/full/messages.ts', 'Effect']
+  },
+  simulator: {
+    runFile: ['json', 'src/sim/engine/runFile.ts'],
+    logLine: ['data', 'src/sim/engine/eventLog.ts', 'LogLine'],
+    logInput: ['objects', 'src/sim/engine/eventLog.ts', 'idsOf'],
+    logEvent: ['objects', 'src/sim/engine/simulation.ts', 'sink'],
+    output: ['json', 'src/sim/cli/main.ts'],
+    campaign: ['data', 'scripts/test/longRunPlan.ts', 'LongRun']
+  },
+  files: {
+    key: ['json', 'src/node/storage/keyFile.ts'],
+    proof: ['data', 'src/core/proofs/proofFile.ts', 'ProofFile'],
+    fork: ['json', 'src/node/light/forkFile.ts'],
+    minerSettings: ['data', 'server/cli/minerSettings.ts', 'MinerSettings'],
+    plotList: ['json', 'server/cli/miner.ts'],
+    hideList: ['json', 'src/app/features/memes/gallery/hiddenMemes.svelte.ts']
+  },
+  paths: {
+    store: ['strings', 'server/node/dataDirectory.ts', 'STORE_FOLDER'],
+    archivedStore: ['strings', 'server/node/dataDirectory.ts', 'ASIDE_PREFIX'],
+    automaticArchive: ['strings', 'server/node/dataDirectory.ts', 'AUTOMATIC_SUFFIX'],
+    watermarks: ['strings', 'server/node/dataDirectory.ts', 'WATERMARKS_FOLDER'],
+    watermark: ['strings', 'src/node/storage/watermarkFileName.ts', 'watermarkFileName'],
+    data: ['strings', 'server/cli/options.ts', 'DEFAULT_DATA_DIRECTORY'],
+    user: ['strings', 'server/cli/userFolder.ts', 'userFolder'],
+    agents: ['strings', 'server/cli/agentCommand.ts', 'dataDirectory'],
+    minerChain: ['strings', 'server/cli/miner.ts', 'dataDirectory'],
+    class: ['strings', 'server/classroom/classFile.ts', 'FILE_NAME'],
+    teacher: ['strings', 'server/classroom/teacherSecret.ts', 'FILE_NAME'],
+    plots: ['strings', 'src/node/plots/plotStorage.ts', 'plotFolderName'],
+    plot: ['strings', 'src/node/runtime/plots/plotService.ts', 'plotName']
+  },
+  databases: {
+    rows: ['data', 'src/node/storage/store/records.ts', 'Rows'],
+    meta: ['data', 'src/node/storage/store/records.ts', 'Meta'],
+    levelKeys: ['strings', 'src/platform/server/levelRows.ts', 'keysOf'],
+    levelValues: ['objects', 'src/platform/server/levelRows.ts', 'valueOf'],
+    levelIdentity: ['objects', 'src/platform/server/levelRows.ts', 'keyAsText'],
+    levelBlockCount: ['strings', 'src/platform/server/levelStore.ts', 'BLOCK_COUNT_KEY'],
+    indexedDb: ['data', 'src/platform/browser/idbSchema.ts', 'Schema'],
+    originName: ['strings', 'src/platform/browser/originDb.ts', 'DATABASE'],
+    origin: ['data', 'src/platform/browser/originDb.ts', 'Schema'],
+    plotStore: ['strings', 'src/platform/browser/plotFolder.ts', 'BLOCKS']
+  },
+  localStorage: {
+    settings: ['data', 'src/app/session/settings.svelte.ts', 'Stored'],
+    guide: ['data', 'src/app/features/agent/guideProgress.ts', 'GuideProgress'],
+    agents: ['data', 'src/app/session/node/agentPrograms.ts', 'RememberedProgram'],
+    agentDraft: ['data', 'src/app/features/agent/agentWorkbench.svelte.ts', 'Draft'],
+    memeDraft: ['data', 'src/app/features/memes/studio/draft.ts', 'Draft']
+  },
+  network: {
+    topics: ['values', 'src/node/ports.ts', 'Topic'],
+    topic: ['strings', 'src/platform/libp2p/protocols.ts', 'topicName'],
+    requests: ['strings', 'src/platform/libp2p/protocols.ts', 'requestProtocol'],
+    peerExchange: ['strings', 'src/platform/libp2p/protocols.ts', 'peersProtocol'],
+    tabMessage: ['data', 'src/platform/browser/tabNetwork.ts', 'TabMessage'],
+    slotProbe: ['data', 'src/platform/browser/slotPresence.ts', 'Probe']
+  },
+  // Proof paths, audits, the message catalogue and `--family` parameters show these field names.
+  ssz: {
+    core: ['ssz', 'src/core/schema.ts'],
+    light: ['ssz', 'src/core/light/schema.ts'],
+    proof: ['ssz', 'src/core/proofs/proofSchema.ts'],
+    blockWitness: ['ssz', 'src/core/proofs/blockWitnessSchema.ts'],
+    stateWitness: ['ssz', 'src/core/state/witnessSchema.ts'],
+    sync: ['ssz', 'src/core/sync/messages.ts'],
+    meme: ['ssz', 'src/core/social/memeRecipe.ts'],
+    nodeFile: ['ssz', 'src/node/storage/nodeFile.ts'],
+    chaos: ['ssz', 'src/core/families/chaos/parameters.ts'],
+    midnight: ['ssz', 'src/core/families/midnight/parameters.ts'],
+    spacetime: ['ssz', 'src/core/families/spacetime/rules.ts'],
+    spacetimeClaim: ['ssz', 'src/core/families/spacetime/claim.ts'],
+    vision: ['ssz', 'src/core/families/vision/parameters.ts']
+  }
+}

@@ -1,0 +1,155 @@
+// @ts-check
+/**
+ * Runs `npm test` and `npm run test:all [-- --shard 3/8]`. testPlan.mjs decides what each includes.
+ * After the build, every stage runs even if another fails. The last line is "N passed, N failed".
+ */
+import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
+import { ensureChromium } from './chromium.mjs'
+import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './testResults.mjs'
+import { scaledTimeout } from './timeouts.mjs'
+import { programFile } from '../build/testPrograms.mjs'
+import { ensureInstalled } from '../build/setup.mjs'
+import { root, runCommand, toolCommand, drainJobs } from '../build/runCommand.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './testPlan.mjs'
+
+/**
+ * @typedef {import('./testResults.mjs').Count} Count
+ * @typedef {import('../build/runCommand.mjs').CommandResult} CommandResult
+ */
+
+const MINUTE_MS = 60_000
+/** These timeouts are generous, and exist only to end a stage that hangs. */
+const TIMEOUT_MS = { build: 3 * MINUTE_MS, unit: 30 * MINUTE_MS, sim: 10 * MINUTE_MS, e2e: 60 * MINUTE_MS, browsers: 20 * MINUTE_MS, model: 10 * MINUTE_MS }
+/** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
+const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
+/** How many of the slowest files the summary names. */
+const SLOWEST_FILE_COUNT = 3
+const REPORTS = join(root, '.cache', 'test')
+
+function readPlan() {
+  try {
+    const { values } = parseArgs({ options: { all: { type: 'boolean', default: false }, shard: { type: 'string' } } })
+    if (values.shard !== undefined) return shardPlan(parseShard(values.shard))
+    return values.all ? FULL_PLAN : QUICK_PLAN
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : String(error)}\nUsage: npm test, npm run test:all, or npm run test:all -- --shard 3/8`)
+    return process.exit(2)
+  }
+}
+
+const plan = readPlan()
+/** @type {Count[]} */
+const counts = []
+/** @type {string[]} */
+const replayCommands = []
+
+/**
+ * Records and prints the result of a stage.
+ * @param {string} name
+ * @param {CommandResult} result
+ * @param {Count} count
+ * @param {string[]} commands the commands that replay its failures
+ */
+function record(name, { seconds, timedOut }, count, commands) {
+  counts.push(count)
+  if (count.failed > 0) replayCommands.push(...commands)
+  const remarks = [count.passed + count.failed > 1 ? `${count.passed} of ${count.passed + count.failed} tests passed` : '', timedOut ? 'timed out' : '']
+  console.log(`${count.failed === 0 ? 'ok  ' : 'FAIL'}  ${name} (${[`${seconds.toFixed(0)} s`, ...remarks.filter(Boolean)].join(', ')})`)
+}
+
+/**
+ * Records a stage that counts as one test. Its output is shown only if it failed.
+ * @param {string} name
+ * @param {string} command the command that replays the stage
+ * @param {CommandResult} result
+ */
+function recordSingle(name, command, result) {
+  if (!result.ok) console.log(result.output.trimEnd())
+  record(name, result, { passed: result.ok ? 1 : 0, failed: result.ok ? 0 : 1, skipped: 0 }, [command])
+}
+
+/** @param {string} file @returns {unknown} null if Vitest ended before it wrote the report */
+function readReport(file) {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'))
+  } catch {
+    return null
+  }
+}
+
+/** @param {'unit' | 'e2e'} kind @param {string} config */
+async function runVitest(kind, config) {
+  console.log(`Running the ${kind} tests …`)
+  const file = join(REPORTS, `${kind}.json`)
+  const reporters = ['minimal', 'json', join(root, 'scripts/test/progressReporter.mjs')].map(name => `--reporter=${name}`)
+  const command = [...toolCommand('vitest'), 'run', '--config', config, ...plan[kind], ...reporters, `--outputFile.json=${file}`]
+  const result = await runCommand(command, { timeoutMs: scaledTimeout(TIMEOUT_MS[kind]), env: { QUORUMBLE_TESTS: plan.tier }, live: true })
+  const report = readReport(file)
+  const script = `npm run test:${kind} --`
+  // The specs of one file share a room and build on each other, so the whole file is replayed.
+  const commands = replayCommandsFor(report, root, script, { wholeFiles: kind === 'e2e' })
+  const wholeStage = `QUORUMBLE_TESTS=${plan.tier} ${script} ${plan[kind].map(option => `'${option}'`).join(' ')}`
+  record(kind, result, countVitest(report, result.ok), commands.length > 0 ? commands : [wholeStage])
+  const files = slowestFiles(report, root).filter(({ seconds }, index) => index < SLOWEST_FILE_COUNT && seconds >= 1)
+  if (files.length > 0) console.log(`      slowest: ${files.map(each => `${each.file} ${each.seconds.toFixed(0)} s`).join(', ')}`)
+}
+
+/** @param {import('./testPlan.mjs').Simulation} simulation */
+async function runSimulation({ name, script, options }) {
+  const program = script === 'sim' ? [...SIMULATOR_GC_FLAGS, await programFile('simulator'), '--trust-own'] : ['--import', 'tsx', 'scripts/test/longRun.ts']
+  const result = await runCommand([process.execPath, ...program, ...options.split(' ')], { timeoutMs: scaledTimeout(TIMEOUT_MS.sim) })
+  recordSingle(`simulator: ${name}`, `npm run ${script} -- ${options}${script === 'sim' ? ' --trust-own' : ''}`, result)
+}
+
+async function runBrowsers() {
+  console.log('Running the cross-browser tests …')
+  const result = await runCommand([process.execPath, 'scripts/test/testBrowsers.mjs'], { timeoutMs: scaledTimeout(TIMEOUT_MS.browsers), live: true })
+  record('browsers', result, countSummary(result.output, result.ok), ['npm run test:browsers'])
+}
+
+async function runModel() {
+  const result = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], { timeoutMs: scaledTimeout(TIMEOUT_MS.model) })
+  recordSingle('model', 'npm run model', result)
+}
+
+/** @returns {never} */
+function finish() {
+  if (replayCommands.length > 0) console.log(`\nTo replay the failures:\n${replayCommands.join('\n')}`)
+  const { passed, failed } = sumCounts(counts)
+  console.log(`\nFinished in ${process.uptime().toFixed(0)} s.\n${passed} passed, ${failed} failed`)
+  process.exit(failed === 0 ? 0 : 1)
+}
+
+await ensureInstalled()
+// A report from an earlier run must not be mistaken for this one's.
+rmSync(REPORTS, { recursive: true, force: true })
+mkdirSync(REPORTS, { recursive: true })
+
+try {
+  process.env.CHROMIUM_PATH = await ensureChromium()
+} catch (error) {
+  // The browser specs will fail with the same message; the other stages can still run.
+  console.error(error instanceof Error ? error.message : error)
+}
+
+const build = await runCommand([...toolCommand('vite'), 'build'], { timeoutMs: scaledTimeout(TIMEOUT_MS.build), env: { NODE_ENV: 'production' } })
+recordSingle('build', 'npm run build', build)
+// The simulator, the specs and the size check all need the build.
+if (!build.ok) finish()
+// Built here, because stages that run side by side would otherwise each try to build the programs.
+await programFile('simulator')
+
+const jobs = [
+  ...(plan.checks ? CHECK_NAMES : []).map(name => async () => recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name))),
+  ...plan.simulations.map(simulation => () => runSimulation(simulation)),
+  ...(plan.model ? [runModel] : [])
+]
+// One job runs beside the unit tests, and two at a time once they have finished.
+await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => drainJobs(jobs)), drainJobs(jobs)])
+// Browser specs run in real time, so they get the machine to themselves.
+await runVitest('e2e', 'e2e/vitest.config.ts')
+if (plan.browsers) await runBrowsers()
+finish()

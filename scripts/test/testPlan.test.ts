@@ -1,0 +1,72 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { createVitest, parseCLI } from 'vitest/node'
+import { root } from '../build/runCommand.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './testPlan.mjs'
+import { sampleOf } from './tier.mjs'
+
+const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
+
+const findFiles = (suffix: string) =>
+  ['src', 'server', 'workers', 'scripts', 'bench', 'e2e']
+    .flatMap(folder => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(path => join(root, folder, path)))
+    .filter(path => path.endsWith(suffix))
+
+describe('the shards together', () => {
+  it.each([1, 6, 8, 50])('run every simulation exactly once: %i shards', count => {
+    const names = shardsOf(count).flatMap(plan => plan.simulations.map(({ name }) => name))
+    expect(names.toSorted()).toEqual(FULL_PLAN.simulations.map(({ name }) => name).toSorted())
+    expect(new Set(names).size).toBe(names.length)
+  })
+
+  it.each([1, 8])('check the model exactly once, which the quick run never does: %i shards', count => {
+    expect(shardsOf(count).filter(plan => plan.model)).toHaveLength(1)
+    expect([FULL_PLAN.model, QUICK_PLAN.model]).toEqual([true, false])
+  })
+
+  it.each([
+    ['unit', 'vitest.config.ts', '.test.ts'],
+    ['e2e', 'e2e/vitest.config.ts', '.spec.ts']
+  ] as const)('run every %s file exactly once, with all of its tests', async (kind, config, suffix) => {
+    const vitest = await createVitest('test', { root, config: join(root, config), watch: false })
+    try {
+      const specifications = await vitest.globTestSpecifications()
+      const files: string[] = []
+      for (const plan of shardsOf(8)) {
+        const { filter, options } = parseCLI(['vitest', 'run', ...plan[kind]])
+        expect([plan.tier, filter, options.tagsFilter, options.testNamePattern]).toEqual(['all', [], undefined, undefined])
+        vitest.config.shard = parseShard(options.shard!)
+        const shard = await new vitest.config.sequence.sequencer(vitest).shard(specifications)
+        files.push(...shard.map(({ moduleId }) => moduleId))
+      }
+      expect(files.toSorted()).toEqual(findFiles(suffix).toSorted())
+    } finally {
+      await vitest.close()
+    }
+  })
+})
+
+it('the quick run simulates every family', () => {
+  const families = readdirSync(join(root, 'src/core/families'), { recursive: true, encoding: 'utf8' }).flatMap(
+    path => /^(\w+)[/\\]README\.md$/.exec(path)?.[1] ?? []
+  )
+  expect(QUICK_PLAN.simulations.map(({ name }) => name).toSorted()).toEqual(families.toSorted())
+})
+
+it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])('rejects the invalid shard "%s"', text => {
+  expect(() => parseShard(text)).toThrow(/--shard must be INDEX\/COUNT/)
+})
+
+describe('sampleOf', () => {
+  afterEach(() => vi.unstubAllEnvs())
+
+  it.each([
+    ['quick', [1, 2]],
+    ['all', [1, 2, 3]],
+    [undefined, [1, 2, 3]]
+  ])('with QUORUMBLE_TESTS=%s returns %j', (tier, expected) => {
+    vi.stubEnv('QUORUMBLE_TESTS', tier)
+    expect(sampleOf([1, 2, 3], 2)).toEqual(expected)
+  })
+})

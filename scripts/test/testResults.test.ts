@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest'
+import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './testResults.mjs'
+
+const file = (status: string, ...tests: string[]) => ({ status, assertionResults: tests.map(each => ({ status: each })) })
+
+describe('countVitest', () => {
+  it('counts each test once', () => {
+    const report = { testResults: [file('passed', 'passed', 'passed', 'skipped'), file('failed', 'failed', 'passed', 'todo')] }
+    expect(countVitest(report, false)).toEqual({ passed: 3, failed: 1, skipped: 2 })
+  })
+
+  it('counts a file that could not be loaded as a failure', () => {
+    expect(countVitest({ testResults: [file('failed'), file('passed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
+  })
+
+  it('counts a failed hook after passed tests as a failure', () => {
+    expect(countVitest({ testResults: [file('failed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
+  })
+
+  it('counts a failure if the report is missing, or if the run failed without a failed test', () => {
+    expect(countVitest(null, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
+    expect(countVitest({}, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
+    expect(countVitest({ testResults: [file('passed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
+  })
+})
+
+it.each([
+  ['1 passed, 1 failed\nmore\n5 passed, 2 failed\n', false, 5, 2],
+  ['5 passed, 0 failed', true, 5, 0],
+  ['5 passed, 0 failed', false, 5, 1],
+  ['no summary', true, 0, 1]
+])('countSummary reads %j (clean exit: %s)', (output, exitedCleanly, passed, failed) => {
+  expect(countSummary(output, exitedCleanly)).toMatchObject({ passed, failed })
+})
+
+it('sumCounts adds up the counts of all stages', () => {
+  expect(
+    sumCounts([
+      { passed: 1, failed: 0, skipped: 2 },
+      { passed: 3, failed: 4, skipped: 0 }
+    ])
+  ).toEqual({ passed: 4, failed: 4, skipped: 2 })
+})
+
+describe('run summary', () => {
+  const test = (fullName: string, status: string) => ({ fullName, status })
+  const report = {
+    testResults: [
+      {
+        name: '/q/src/a.test.ts',
+        status: 'failed',
+        startTime: 1000,
+        endTime: 3500,
+        assertionResults: [{ ...test("R5: it's (so) fast", 'failed'), failureMessages: ['Error: too slow\n    at a.test.ts:1'] }, test('b', 'passed')]
+      },
+      { name: '/q/src/b.test.ts', status: 'failed', startTime: 1000, endTime: 9000, assertionResults: [] },
+      { name: '/q/src/c.test.ts', status: 'passed', startTime: 1000, endTime: 1000, assertionResults: [test('c', 'passed')] }
+    ]
+  }
+
+  it('lists the slowest files first', () => {
+    expect(slowestFiles(report, '/q')).toEqual([
+      { file: 'src/b.test.ts', seconds: 8 },
+      { file: 'src/a.test.ts', seconds: 2.5 },
+      { file: 'src/c.test.ts', seconds: 0 }
+    ])
+  })
+
+  it('gives a replay command for each failed test, with its reason, and for each file that could not be loaded', () => {
+    expect(replayCommandsFor(report, '/q', 'npm run test:unit --')).toEqual([
+      String.raw`npm run test:unit -- src/a.test.ts -t 'R5: it'\''s \(so\) fast'` + '\n  # Error: too slow',
+      'npm run test:unit -- src/b.test.ts'
+    ])
+  })
+
+  it('gives a replay command for the whole file if its tests cannot run alone', () => {
+    expect(replayCommandsFor(report, '/q', 'run', { wholeFiles: true })).toEqual(["run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow", 'run src/b.test.ts'])
+  })
+
+  it('is empty if the run wrote no report', () => {
+    expect(slowestFiles(null, '/q')).toEqual([])
+    expect(replayCommandsFor(null, '/q', 'npm run test:unit --')).toEqual([])
+  })
+})

@@ -1,0 +1,36 @@
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { ClassFile } from './classFile'
+
+const savedClass = taughtAt => ({ taughtAt, class: { networkId: 'ab', members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]] } })
+
+describe('ClassFile', () => {
+  let folder
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'quorumble-class-'))
+  })
+  afterEach(() => rm(folder, { recursive: true, force: true }))
+  const path = () => join(folder, 'class.json')
+
+  it('returns the last written state after a restart, and leaves no temporary file', async () => {
+    const file = new ClassFile(folder)
+    expect(file.read()).toBeNull()
+    for (const at of [1, 2, 3]) file.write(savedClass(at))
+    await vi.waitFor(() => expect(new ClassFile(folder).read()).toEqual(savedClass(3)), scaledTimeout(5000))
+    expect(await readdir(folder)).toEqual(['class.json'])
+  })
+
+  it.each([
+    ['is truncated', text => text.slice(0, -9)],
+    ['has an unknown version', text => text.replace('"version":1', '"version":99')],
+    ['is not a JSON object', () => 'null']
+  ])('ignores a file that %s', async (_, corrupt) => {
+    new ClassFile(folder).write(savedClass(1))
+    await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), scaledTimeout(5000))
+    await writeFile(path(), corrupt(await readFile(path(), 'utf8')))
+    expect(new ClassFile(folder).read()).toBeNull()
+  })
+})

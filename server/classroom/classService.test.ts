@@ -1,0 +1,193 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { toHex } from '../../src/core/encoding/bytes'
+import { classMessageHash } from '../../src/core/classroom/classSigning'
+import { verifyZip215 } from '../../src/core/crypto/ed25519'
+import { signerAt } from '../../src/core/testing/network'
+import { ClassService } from './classService'
+import { FrontServer } from '../http/frontServer'
+import { createHttpApi } from '../http/httpApi'
+import { createMetrics } from '../http/metrics'
+import { RelayGate } from '../http/relayGate'
+import { FakeNode, fakeStatus } from '../testing/fakeNode'
+
+const SECRET = 'a'.repeat(22)
+const server = signerAt(1)
+let front, service, node, suspendCalls, next, savedJson
+let base = ''
+let now = 1_000_000
+/** Starts the class service. Calling it again simulates a server restart. */
+function start() {
+  const controls = { signer: server, rest: on => suspendCalls.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
+  service = new ClassService({
+    node: () => node,
+    controls: () => controls,
+    secret: () => SECRET,
+    address: () => 'here',
+    now: () => now,
+    file: { read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) },
+    next: async () => {
+      next++
+    }
+  })
+}
+
+beforeAll(async () => {
+  const classroom = { answer: (...args) => service.answer(...args), isSuspended: false }
+  const current = () => node
+  const handler = createHttpApi({ node: current, metrics: createMetrics(current, () => 0), now: () => now, classroom })
+  front = new FrontServer({ files: new Map(), gate: new RelayGate(() => null), handler })
+  base = `http://127.0.0.1:${await front.listen('127.0.0.1', 0)}/api/class`
+})
+afterAll(() => front.close())
+beforeEach(() => {
+  node = new FakeNode()
+  suspendCalls = []
+  next = 0
+  now = 1_000_000
+  savedJson = 'null'
+  start()
+  return () => service.end()
+})
+
+const get = async (query = '') => (await fetch(base + query)).json()
+async function post(body) {
+  const response = await fetch(base, { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) })
+  return { status: response.status, ...(await response.json()) }
+}
+function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name) {
+  const text = JSON.stringify({ at, name })
+  return { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) }
+}
+
+describe('/api/class', () => {
+  it('has no class until the projector or the teacher requests one', async () => {
+    expect(await get()).toEqual({ now, board: null, wish: null })
+    expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
+    const { board } = await get('?wall')
+    expect(board).toMatchObject({ networkId: fakeStatus.networkId, pupils: [], experiment: null })
+    expect((await get(`?since=${board.serial}`)).board).toBeNull()
+  })
+
+  it('accepts teacher commands only with the teacher secret', async () => {
+    const split = { kind: 'begin', name: 'pause' }
+    for (const teacher of ['', 'a'.repeat(21), 'b'.repeat(22), null, 7, { length: 22 }])
+      expect(await post({ teacher, do: split })).toMatchObject({ status: 403, code: 'not-teacher' })
+    expect((await get('?wall')).board.experiment).toBeNull()
+    expect(await post({ teacher: SECRET, do: split })).toMatchObject({ status: 200 })
+    expect(suspendCalls, 'the node of the server is suspended too').toEqual([true])
+    await post({ teacher: SECRET, do: { kind: 'normal' } })
+    expect(suspendCalls).toEqual([true, false])
+  })
+
+  it('authenticates a student once by signature and afterwards by token', async () => {
+    await get('?wall')
+    const ada = signerAt(5)
+    const invalidGreetings = [
+      { ...signedGreeting(ada), signature: toHex(signerAt(6).sign(new Uint8Array(3))) },
+      signedGreeting(ada, now - 120_000),
+      signedGreeting(ada, now, 'b'.repeat(64)),
+      { text: 7, publicKey: 'x', signature: null }
+    ]
+    for (const wrong of invalidGreetings) expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
+    const { token, board } = await post(signedGreeting(ada, now, fakeStatus.networkId, 'Moth'))
+    expect(board.pupils, 'the student is not registered on the chain yet').toMatchObject([{ publicKey: toHex(ada.publicKey), name: 'Moth' }])
+    expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
+    expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
+    expect(await post({ token, since: 0, name: '\u0000' })).toMatchObject({ status: 400, code: 'bad-name' })
+    // A malformed report is ignored and does not fail the request.
+    for (const report of [7, null, { finalHeight: 'x', blocks: [] }, { finalHeight: 3, blocks: [null, 7, { height: 3, hash: 'zz', maker: 'zz', final: 1 }] }])
+      expect(await post({ token, since: 0, report })).toMatchObject({ status: 200 })
+  })
+
+  it('signs class commands with the server key, for this room only', async () => {
+    await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
+    const { wish: command } = await get()
+    const [publicKey, signature] = [command.publicKey, command.signature].map(hex => Uint8Array.from(Buffer.from(hex, 'hex')))
+    const verifiesFor = network => verifyZip215({ publicKey, message: classMessageHash(network, command.text), signature })
+    expect([command.publicKey, verifiesFor(fakeStatus.networkId), verifiesFor('b'.repeat(64))]).toEqual([toHex(server.publicKey), true, false])
+    expect(JSON.parse(command.text)).toMatchObject({ pause: true, networkId: fakeStatus.networkId })
+  })
+
+  it('returns a reason for malformed JSON, an oversized body and a command that the room rejects', async () => {
+    expect(await post('{')).toMatchObject({ status: 400, code: 'malformed' })
+    expect(await post('[]')).toMatchObject({ status: 400, code: 'malformed' })
+    expect(await post(JSON.stringify({ token: 'x'.repeat(40_000) }))).toMatchObject({ status: 413, code: 'body-too-large' })
+    expect(await post({ teacher: SECRET, do: { kind: 'rules', blockIntervalMs: 1000 } })).toMatchObject({ status: 409, message: 'Not now.' })
+    expect(await post({ teacher: SECRET, do: { kind: 'begin', name: 'split' } })).toMatchObject({ status: 409, message: 'Two of the class have to be here.' })
+  })
+
+  it('rejects malformed commands and ignores malformed student fields without disturbing the class', async () => {
+    const greeted = await (await get('?wall'), post(signedGreeting(signerAt(5))))
+    const commands = [null, 7, [], {}, { kind: 'begin' }, { kind: 'begin', name: 'toString' }, { kind: 'ask', text: 'x', options: 3 }, { kind: 'rename', who: 3 }]
+    for (const command of commands) {
+      const { code, message, status } = await post({ teacher: SECRET, do: command })
+      expect([400, 409], JSON.stringify(command)).toContain(status)
+      expect([code, message], JSON.stringify(command)).toEqual([expect.stringMatching(/^[a-z-]+$/), expect.stringMatching(/\.$/)])
+    }
+    const malformed = { token: greeted.token, since: null, answer: null, name: 3, follows: 'x', report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] } }
+    expect(await post(malformed)).toMatchObject({ status: 200 })
+    expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
+  })
+
+  it('resumes the class after a restart during an experiment, and returns the room to normal', async () => {
+    const teach = command => post({ teacher: SECRET, do: command })
+    await get('?wall')
+    const [ada, ben, eve] = [5, 6, 7].map(signerAt)
+    for (const [each, name] of [
+      [ada, 'Ada'],
+      [ben, 'Ben'],
+      [eve, 'Eve']
+    ])
+      await post({ token: (await post(signedGreeting(each))).token, since: 0, name })
+    await teach({ kind: 'remove', who: toHex(eve.publicKey), back: false })
+    await teach({ kind: 'order', studioLocked: true })
+    await teach({ kind: 'ask', about: 'pause', text: 'And now?', options: ['This', 'That'] })
+    const { token, board } = await post(signedGreeting(ada))
+    await post({ token, since: 0, answer: { question: board.question.id, option: 1 } })
+    const before = (await teach({ kind: 'begin', name: 'split' })).board
+    expect([before.experiment.name, suspendCalls]).toEqual(['split', [true]])
+
+    service.end()
+    start()
+    now += 5000
+    // A student sends the first request, before the projector or the teacher has reconnected.
+    expect(await post({ token, since: before.serial })).toMatchObject({ status: 403, code: 'unknown-pupil' })
+    const after = (await post(signedGreeting(ada))).board
+    expect(after.serial, 'clients must not mistake the new board for their cached one').toBeGreaterThan(before.serial)
+    expect(after).toMatchObject({ experiment: null, studioLocked: true, removed: [{ name: 'Eve' }], question: { id: board.question.id, answers: 1 } })
+    expect(after.pupils.map(({ name, state }) => [name, state])).toEqual([
+      ['Ada', 'here'],
+      ['Ben', 'asleep']
+    ])
+    expect(JSON.parse((await get()).wish.text), 'the removed student stays removed, and the others are unrestricted').toMatchObject({
+      groups: [],
+      pause: false,
+      out: [toHex(eve.publicKey)]
+    })
+
+    service.end()
+    start()
+    now += 3_600_000
+    expect((await get()).board, 'the saved class has expired').toBeNull()
+  })
+
+  it('times out an experiment while the teacher is offline, and lets the teacher end one from another device', async () => {
+    await get('?wall')
+    const { token } = await post(signedGreeting(signerAt(5)))
+    await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
+    now += 200_000
+    expect((await post({ token, since: 0 })).board.experiment, 'the experiment continues without the teacher').toMatchObject({ name: 'pause' })
+    expect(await post({ teacher: SECRET, do: { kind: 'normal' } })).toMatchObject({ board: { experiment: null, outcome: { name: 'pause' } }, wish: null })
+    await post({ teacher: SECRET, do: { kind: 'clear' } })
+    await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
+    now += 300_001
+    await vi.waitFor(async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }), scaledTimeout(5000))
+    expect(suspendCalls).toEqual([true, false, true, false])
+  })
+
+  it('starts a new room for the next class', async () => {
+    await post({ teacher: SECRET, do: { kind: 'next' } })
+    expect(next).toBe(1)
+  })
+})

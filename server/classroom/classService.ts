@@ -1,0 +1,78 @@
+/**
+ * Serves `/api/class`, through which the projector, the students and the teacher communicate with
+ * this server's class.
+ */
+import { randomBytes, randomInt } from 'node:crypto'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { ClassCall } from '../../src/bridge/classroom'
+import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../../src/node/runtime/classroom/classHost'
+import type { ClassInit } from '../../src/node/runtime/classroom/classHost'
+import { CLASS_PATH } from '../http/endpoints'
+import type { ServerNode } from '../node/serverNode'
+import { readRequestBody } from '../http/requestBody'
+import { sendJson } from '../http/responses'
+import { isTeacher } from './teacherSecret'
+
+/**
+ * Length of the session token that identifies a student's page. It is long enough to be
+ * unguessable.
+ */
+const TOKEN_BYTES = 16
+
+export type ClassServiceInit = Pick<ClassInit, 'address' | 'file' | 'controls' | 'next' | 'node' | 'now'> & {
+  /** The secret in the teacher's URL, or null until the server has read it. */
+  secret: () => string | null
+}
+
+export class ClassService {
+  readonly #host: ClassHost
+
+  constructor(init: ClassServiceInit) {
+    this.#host = new ClassHost({
+      ...init,
+      isTeacher: given => isTeacher(init.secret(), given),
+      draw: below => randomInt(below),
+      token: () => randomBytes(TOKEN_BYTES).toString('base64url'),
+      every: (ms, callback) => {
+        const timer = setInterval(callback, ms)
+        return () => clearInterval(timer)
+      }
+    })
+  }
+
+  /** Whether a class experiment has deliberately suspended the server's node. */
+  get isSuspended(): boolean {
+    return this.#host.isSuspended
+  }
+
+  /** Also true for a class that was running before the server restarted. */
+  isRunning(node: ServerNode): boolean {
+    // Reading the board resumes such a class synchronously.
+    void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
+    return this.#host.isOpen
+  }
+
+  end(): void {
+    this.#host.end()
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse, path: string, node: ServerNode): Promise<void> {
+    const call = await readClassCall(request, path)
+    const { body, status } = call === null ? BODY_TOO_LARGE : await this.#host.answer(call, node)
+    // Close the connection after an oversized body, or its unread part would be parsed as the next
+    // request.
+    sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
+  }
+}
+
+/**
+ * Converts an HTTP request into a call to the class host.
+ * @returns null if the body is too long
+ */
+async function readClassCall(request: IncomingMessage, path: string): Promise<ClassCall | null> {
+  const query = new URLSearchParams(request.url!.split('?')[1])
+  if (path !== CLASS_PATH) return { ask: 'past', after: Number(query.get('after') ?? 0) }
+  if (request.method !== 'POST') return { ask: 'board', since: Number(query.get('since') ?? 0), wall: query.has('wall') }
+  const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
+  return text === null ? null : { ask: 'words', text }
+}

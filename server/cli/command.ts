@@ -1,0 +1,59 @@
+#!/usr/bin/env node
+/**
+ * Entry point of the installed `quorumble` command. Without a subcommand it runs the server and
+ * accepts the same options as `npm start`.
+ */
+import '../../src/platform/server/polyfills'
+import { StartError } from './options'
+import { exitOnStartError, onShutdown, run } from './run'
+import { DIST } from '../server'
+import { userFolder } from './userFolder'
+
+const COMMANDS_HELP = `Quorumble: consensus you can poke.
+
+  quorumble [options]           run the server (options below)
+  quorumble agent [files]       run an agent without a browser; see quorumble agent --help
+  quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
+  quorumble page <folder>       copy the web page into a folder for static hosting
+  quorumble sim [options]       run the simulator; see quorumble sim --help
+`
+
+const [command = '', ...commandArgs] = process.argv.slice(2)
+
+async function page(): Promise<void> {
+  const [folder, ...more] = commandArgs
+  if (folder === undefined || folder.startsWith('-') || more.length > 0) throw new StartError('Give exactly one folder: quorumble page <folder>.')
+  console.log(await (await import('./copyPage')).copyPage(DIST, folder))
+}
+
+async function agent(): Promise<void> {
+  const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agentCommand')
+  const options = await readAgentOptions(commandArgs, process.env, userFolder())
+  if (options === null) return console.log(AGENT_HELP)
+  const running = runAgent(options)
+  onShutdown(async () => (await running.catch(() => null))?.stop())
+  await running
+}
+
+async function miner(): Promise<void> {
+  const { MINE_HELP, readMineOptions } = await import('./mineCommand')
+  const options = readMineOptions(commandArgs)
+  if (options === null) return console.log(MINE_HELP)
+  const running = (await import('./miner')).mine(options)
+  onShutdown(async () => (await running.catch(() => null))?.stop())
+  await running
+}
+
+async function simulator(): Promise<void> {
+  // The simulator parses `process.argv` itself, so remove the subcommand.
+  process.argv.splice(2, 1)
+  await import('../../src/sim/cli/main')
+}
+
+async function server(): Promise<void> {
+  if (command !== '' && !command.startsWith('-')) throw new StartError(`Unknown command "${command}". Run "quorumble --help" for the list of commands.`)
+  if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
+  await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
+}
+
+await exitOnStartError({ agent, mine: miner, page, sim: simulator }[command] ?? server)

@@ -1,0 +1,90 @@
+import { existsSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { encode } from '../../src/core/encoding/codec'
+import { publicKeyOf } from '../../src/core/crypto/ed25519'
+import { Genesis } from '../../src/core/schema'
+import { firstGenesis } from '../node/firstGenesis'
+import { readOptions, StartError } from './options'
+import { replayRecording } from './replay'
+import { openStore } from '../server'
+import { freshServerIdentity } from '../node/serverKey'
+import { exportOrImport } from './exportImport'
+import { recordToFile } from '../node/recordingFile'
+
+const folder = mkdtempSync(join(tmpdir(), 'quorumble-transfer-'))
+const path = (name: string) => join(folder, name)
+const options = (name: string, ...more: string[]) => readOptions(['--data', path(name), ...more], {})!
+const file = path('node.file')
+afterAll(() => rmSync(folder, { recursive: true }))
+
+/**
+ * Creates the data folder of a server that has been started once.
+ * @returns its secret key
+ */
+async function withRoom(name: string) {
+  const store = await openStore(options(name))
+  const { secretKey } = await store.identity(freshServerIdentity)
+  await store.init(
+    encode(Genesis, firstGenesis({ publicKey: publicKeyOf(secretKey), name }, options(name), { time: Date.now(), salt: new Uint8Array(32).fill(name.length) }))
+  )
+  await store.close()
+  return secretKey
+}
+const storedKey = async (name: string) => {
+  const store = await openStore(options(name))
+  const { secretKey } = await store.identity(freshServerIdentity)
+  await store.close()
+  return secretKey
+}
+
+beforeAll(async () => {
+  await withRoom('first')
+  await exportOrImport(options('first', '--export', file, '--with-key'))
+})
+
+it('does not import over a different room, and keeps its key, unless --new-network sets it aside', async () => {
+  const key = await withRoom('another')
+  const rejection = await exportOrImport(options('another', '--import', file)).catch((error: unknown) => error)
+  expect(rejection).toBeInstanceOf(StartError)
+  expect((rejection as StartError).message).toMatch(/a different room and its key\. .*--data.*--new-network/)
+  expect(await storedKey('another')).toEqual(key)
+
+  expect(await exportOrImport(options('another', '--import', file, '--new-network'))).toMatch(/^Imported the node/)
+  expect(await storedKey('another')).toEqual(await storedKey('first'))
+  expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
+})
+
+it('transfers the vote records of a node that was stopped in the middle of a round', async () => {
+  const row = { kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) } as const
+  const store = await openStore(options('first'))
+  await store.castVote(row, [])
+  await store.close()
+  await exportOrImport(options('first', '--export', path('open.file'), '--with-key'))
+  expect(await exportOrImport(options('moved', '--import', path('open.file')))).not.toContain('--re-anchor')
+  const moved = await openStore(options('moved'))
+  expect((await moved.load())!.votes).toEqual([row])
+  await moved.close()
+})
+
+it('rejects an invalid or oversized file before setting any room aside', async () => {
+  await withRoom('kept')
+  const wrong = path('wrong')
+  writeFileSync(wrong, 'no node')
+  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow('This is no exported node')
+  truncateSync(wrong, 2 ** 40)
+  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(/larger than 256 MiB/)
+  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(/longer than 64 MiB, so this is another kind of file/)
+  writeFileSync(wrong, 'no recording\n')
+  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(`${wrong}: Line 1 is none of a recording.`)
+  await expect(replayRecording(options('kept'), path('nowhere'))).rejects.toThrow(/cannot be read \(ENOENT\)/)
+  expect(readdirSync(path('kept')).filter(name => name.startsWith('node-until-'))).toEqual([])
+})
+
+it('creates the folder of a recording, and fails immediately if the file cannot be created', () => {
+  const recording = path('lives/today/server.jsonl')
+  recordToFile(recording)
+  expect(existsSync(recording)).toBe(true)
+  expect(() => recordToFile(join(file, 'life'))).toThrow(/The recording cannot be written to .*\. Give --record another file\./)
+})

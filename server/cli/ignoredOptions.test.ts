@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest'
+import { readOptions } from './options'
+import { ignoredOptionsWarning } from './ignoredOptions'
+
+const KEY = 'ab'.repeat(32)
+const ROOM = { membership: 'invited', authority: { publicKey: KEY }, leakAfter: null, carriesOn: true, blockIntervalMs: 2000 } as const
+const warningFor = (...args: string[]) => ignoredOptionsWarning(ROOM, readOptions(args, {})!)
+
+it('warns about options that a stored room ignores, and shows the current values', () => {
+  expect(warningFor('--membership', 'open')).toMatch(/--membership open \(current: invited\).*--new-network/)
+  expect(warningFor('--leak', '40', '--block-interval', '500')).toMatch(/--leak 40 \(current: none\) and --block-interval 500 \(current: 2000\).*To change only the block interval/)
+  expect(warningFor('--authority', '01'.repeat(32))).toContain(`current: ${KEY}`)
+  expect(warningFor('--no-carry-on')).toContain('ignores --no-carry-on. Add --new-network')
+})
+
+it('warns about options that the room of another server ignores', () =>
+  expect(warningFor('--join', 'http://class:1', '--membership', 'open')).toBe(
+    'The room at http://class:1 keeps its rules, so the server ignores --membership open (current: invited).'
+  ))
+
+it('does not warn when the options match the room or request a family change', () => {
+  expect(warningFor()).toBeNull()
+  expect(warningFor('--membership', 'invited', '--authority', KEY, '--block-interval', '2000')).toBeNull()
+  expect(warningFor('--family', 'vision', '--block-interval', '500')).toBeNull()
+})

@@ -1,0 +1,430 @@
+/**
+ * Parses the server's options from flags and environment variables. A flag takes precedence, and
+ * each error states the cause and the remedy.
+ */
+import { readFileSync, statSync } from 'node:fs'
+import { parseArgs } from 'node:util'
+import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
+import { RECOVERY_MODES } from '../../src/core/consensus/recoveryMode'
+import type { RecoveryMode } from '../../src/core/consensus/recoveryMode'
+import { MAX_AGENT_SPACE_BYTES, PLOT_BYTES } from '../../src/core/limits'
+import { cleanPastedHex } from '../../src/core/encoding/pastedText'
+
+export interface ServerOptions {
+  host: string
+  port: number
+  dataDirectory: string
+  /** Set the current room aside and create a new one. */
+  newNetwork: boolean
+  /** Folder name of a room that was set aside and now replaces the current one. */
+  reopen: string | null
+  /** Start a new room when the room is paused, no class is running and a newcomer is waiting. */
+  autoNewRoom: boolean
+  /**
+   * The block interval of a new room, or null for the protocol's default. An existing room keeps
+   * its interval unless `family` is also set.
+   */
+  blockIntervalMs: number | null
+  /**
+   * The family and mode of a new room. An existing room switches to them at the next possible
+   * epoch. Null leaves them unchanged.
+   */
+  family: { name: string; mode: string | null; parameters: Record<string, number> } | null
+  /** The address of the server whose room this server joins, or null to host its own room. */
+  join: string | null
+  /** Determines who may vote in a new room. Null means open membership. */
+  membership: Membership | null
+  /**
+   * The public key (hex) that may reconfigure a new room, invite members and sign recovery
+   * checkpoints. Null means the server's own key.
+   */
+  authority: string | null
+  /**
+   * The public keys (hex) and names that the server invites if it is the authority of an invited
+   * room.
+   */
+  invited: readonly { publicKey: string; name: string }[]
+  /**
+   * For a new room without an authority: the number of heights without a final block after which
+   * the validators that are present continue alone (R12). Null disables the leak.
+   */
+  leakAfter: number | null
+  /**
+   * Whether the room uses, or upgrades to, the rules that let it continue when validators leave.
+   */
+  carriesOn: boolean
+  /** Force a restart after this long without a quorum. Null or undefined: never. */
+  anchorAfterMs: number | null | undefined
+  /** Undefined selects the default mode that the room's genesis allows. */
+  recovery: RecoveryMode | undefined
+  /**
+   * The total size of the plots that the server maintains. If null, it uses only its existing
+   * plots.
+   */
+  plotBytes: number | null
+  /** An archive node keeps all blocks. A full node prunes those below its oldest snapshot. */
+  role: Role
+  /**
+   * Force one restart with the validators that are present, if the room is paused after the start.
+   */
+  reanchor: boolean
+  /**
+   * Export the node to a file or import it from one, then exit. If null, the server runs normally.
+   */
+  transfer: { kind: 'export'; file: string; withKey: boolean } | { kind: 'import'; file: string } | null
+  /** The file in which the node's inputs are recorded. */
+  record: string | null
+  /** A recording to replay instead of running the server. */
+  relive: string | null
+  /**
+   * The passphrase that encrypts the node's key, in the store and in exported files, or null for
+   * none. There is no flag for it, because other users of the machine can see flags.
+   */
+  passphrase: string | null
+  /**
+   * The passphrases that releases up to 9e61ab7 decoded from the same file if it was not plain
+   * UTF-8. Existing keys may be encrypted with one of them.
+   */
+  legacyPassphrases?: readonly string[]
+  /** Remove the passphrase and store the key unencrypted. */
+  openKey: boolean
+}
+
+export const MEMBERSHIP_NAMES = ['open', 'invited', 'stake', 'space'] as const
+export type Membership = (typeof MEMBERSHIP_NAMES)[number]
+const ROLES = ['archive', 'full'] as const
+type Role = (typeof ROLES)[number]
+
+/**
+ * An error caused by the operator's input or the environment. It is printed as one line without a
+ * stack trace, and the process exits with code 1.
+ */
+export class StartError extends Error {}
+
+/** The highest TCP port number. */
+const MAX_PORT = 65_535
+const BLOCK_INTERVAL_MS = {
+  /** Minimum block interval. A shorter round would end before a message can cross the room. */
+  min: 100,
+  /** Maximum block interval, which is one block per day. */
+  max: 86_400_000
+}
+/** Maximum size of a passphrase file. Only the first line is used, but notes may follow it. */
+const MAX_PASSPHRASE_FILE_BYTES = 65_536
+/**
+ * Range of `--anchor-after`. A shorter delay would drop a validator that is only reloading its
+ * page, and the maximum is one day.
+ */
+const ANCHOR_AFTER_S = { min: 10, max: 86_400 }
+/**
+ * The range of `--leak` that `checkGenesis` accepts with the default epoch and heartbeat settings.
+ * A test keeps the two in sync. After a shorter leak, the validator set could still contain members
+ * that were silent throughout.
+ */
+export const LEAK_HEIGHTS = { min: 24, max: 56 }
+
+const FLAGS = {
+  port: { type: 'string' },
+  host: { type: 'string' },
+  data: { type: 'string' },
+  'new-network': { type: 'boolean' },
+  reopen: { type: 'string' },
+  'auto-new-room': { type: 'boolean' },
+  'block-interval': { type: 'string' },
+  join: { type: 'string' },
+  family: { type: 'string' },
+  membership: { type: 'string' },
+  authority: { type: 'string' },
+  invite: { type: 'string' },
+  leak: { type: 'string' },
+  'carry-on': { type: 'boolean' },
+  'anchor-after': { type: 'string' },
+  recovery: { type: 'string' },
+  plot: { type: 'string' },
+  role: { type: 'string' },
+  're-anchor': { type: 'boolean' },
+  export: { type: 'string' },
+  import: { type: 'string' },
+  'with-key': { type: 'boolean' },
+  'open-key': { type: 'boolean' },
+  record: { type: 'string' },
+  relive: { type: 'string' },
+  help: { type: 'boolean', short: 'h' }
+} as const
+
+/** The default data folder when the server runs from a source checkout. */
+export const DEFAULT_DATA_DIRECTORY = './data'
+
+export const HELP = `Quorumble server: serves the page, relays messages between tabs, and runs a node that stores all blocks.
+
+  npm start -- [options]        (options can also be set by the environment variables below)
+
+  --port <number>               PORT                       TCP port (default: 8080)
+  --host <address>              HOST                       address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network
+  --data <folder>               QUORUMBLE_DATA             folder for keys and blocks (default: ${DEFAULT_DATA_DIRECTORY})
+  --new-network                 QUORUMBLE_NEW_NETWORK=1    set the current room aside and create a new one
+  --reopen <folder name>                                   set the current room aside and return to one that was set aside earlier
+  --no-auto-new-room            QUORUMBLE_AUTO_NEW_ROOM=0  keep a paused room; by default the server starts a new one when the pause has
+                                                           lasted two minutes, no class is running and a newcomer is waiting
+  --join <address>              QUORUMBLE_JOIN             join the room of another server, for example http://192.168.0.7:8080
+  --block-interval <ms>         QUORUMBLE_BLOCK_INTERVAL   time between blocks; applies to a new room, or together with --family
+  --family <name[:mode]>        QUORUMBLE_FAMILY           chaos, midnight, spacetime or vision; an existing room switches to it.
+                                                           Parameters may follow: --family vision,backups=3,jitterMaxMs=200
+  --membership <kind>           QUORUMBLE_MEMBERSHIP       who may vote in a new room: open, invited, stake or space
+  --authority <public key>      QUORUMBLE_AUTHORITY        the key that may reconfigure a new room (default: this server)
+  --invite <key[=name],...>                                invite these agents, if membership is by invitation and this server is the authority.
+                                                           An agent's Node screen shows its key
+  --leak <heights>              QUORUMBLE_LEAK             create a room without an authority. After this many heights (24 to 56) without
+                                                           a final block, those present vote alone if they hold more than half of the weight.
+                                                           One member on both sides of a partition, even an honest one, can fork the chain
+  --no-carry-on                 QUORUMBLE_CARRY_ON=0       stay compatible with earlier releases: a new room does not continue automatically
+                                                           when validators leave, and an existing room keeps its older rules
+  --recovery <mode>             QUORUMBLE_RECOVERY         automatic recovery: none, proven or crash-safe. The default is crash-safe in open
+                                                           rooms and proven in others; only a stricter mode can be chosen
+  --anchor-after <seconds|off>  QUORUMBLE_ANCHOR_AFTER     force a restart after this long without a quorum (default: off).
+                                                           This can discard final blocks
+  --plot <MiB>                  QUORUMBLE_PLOT             store 1 to 7680 MiB of plots in the data folder, for proof-of-space families
+  --role <archive|full>         QUORUMBLE_ROLE             archive (default) keeps all blocks; full prunes those below its oldest snapshot
+  --re-anchor                                              force a paused room to restart with those present. History is kept, but blocks
+                                                           finalised elsewhere would be lost
+  --export <file>                                          export the node to a file and exit; add --with-key to include its key
+  --import <file>                                          verify an exported node, import it and exit
+  --record <file>               QUORUMBLE_RECORD           record all inputs of this node to a file; the key is not included
+  --relive <file>                                          replay a recording with the key in the data folder, compare every step and exit
+  --open-key                                               remove the passphrase and store the key unencrypted
+                                QUORUMBLE_PASSPHRASE       encrypts the key in the data folder (from this start on) and in exported files
+                                QUORUMBLE_PASSPHRASE_FILE  a file whose first line is the passphrase
+  --version                     print the version
+  --help                        show this help`
+
+/**
+ * @param args the arguments after the executable and the script
+ * @param dataDirectory the default folder for keys and blocks
+ * @returns null if --help was given
+ * @throws StartError if an option is invalid
+ */
+export function readOptions(
+  args: readonly string[],
+  environment: Readonly<Record<string, string | undefined>>,
+  dataDirectory: string = DEFAULT_DATA_DIRECTORY
+): ServerOptions | null {
+  const env = trimmedEnv(environment)
+  rejectFlagsConsumedByNpm(env)
+  const flags = readFlags(args)
+  if (flags.help) return null
+  const interval = flags['block-interval'] ?? env.QUORUMBLE_BLOCK_INTERVAL
+  const options: ServerOptions = {
+    host: readHost(flags.host ?? env.HOST),
+    port: readPort(flags.port ?? env.PORT),
+    dataDirectory: (flags.data ?? env.QUORUMBLE_DATA) || dataDirectory,
+    newNetwork: flags['new-network'] ?? readBooleanEnv('QUORUMBLE_NEW_NETWORK', env) ?? false,
+    reopen: flags.reopen ?? null,
+    autoNewRoom: flags['auto-new-room'] ?? readBooleanEnv('QUORUMBLE_AUTO_NEW_ROOM', env) ?? true,
+    blockIntervalMs: interval ? readInterval(interval) : null,
+    family: readFamily(flags.family ?? env.QUORUMBLE_FAMILY),
+    join: (flags.join ?? env.QUORUMBLE_JOIN) || null,
+    membership: readMembership(flags.membership ?? env.QUORUMBLE_MEMBERSHIP),
+    authority: readAuthority(flags.authority ?? env.QUORUMBLE_AUTHORITY),
+    invited: readInvited(flags.invite),
+    leakAfter: readLeak(flags.leak ?? env.QUORUMBLE_LEAK, flags.authority ?? env.QUORUMBLE_AUTHORITY),
+    carriesOn: flags['carry-on'] ?? readBooleanEnv('QUORUMBLE_CARRY_ON', env) ?? true,
+    anchorAfterMs: readAnchorAfter(flags['anchor-after'] ?? env.QUORUMBLE_ANCHOR_AFTER),
+    recovery: readRecovery(flags.recovery ?? env.QUORUMBLE_RECOVERY),
+    plotBytes: readPlot(flags.plot ?? env.QUORUMBLE_PLOT),
+    role: readRole(flags.role ?? env.QUORUMBLE_ROLE),
+    reanchor: flags['re-anchor'] ?? false,
+    record: (flags.record ?? env.QUORUMBLE_RECORD) || null,
+    relive: flags.relive ?? null,
+    transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false),
+    ...readPassphrase(env),
+    openKey: flags['open-key'] ?? false
+  }
+  rejectConflictingOptions(options)
+  return options
+}
+
+/** Rejects conflicting options before any room is set aside or created. */
+function rejectConflictingOptions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
+  if (reopen !== null && newNetwork) throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
+  if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
+    throw new StartError(`--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`)
+  if ((recovery ?? 'none') !== 'none' && leakAfter !== null)
+    throw new StartError(`--recovery ${recovery} needs an authority, and a room with --leak has none. Leave out one of the two options.`)
+}
+
+function readRecovery(text: string | undefined): RecoveryMode | undefined {
+  const mode = RECOVERY_MODES.find(each => each === text)
+  if (text && mode === undefined) throw new StartError(`Unknown recovery mode "${text}". Choose one of: ${RECOVERY_MODES.join(', ')}.`)
+  return mode
+}
+
+/**
+ * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
+ * "9000 ". The passphrase is not trimmed.
+ */
+export function trimmedEnv(env: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string | undefined>> {
+  // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
+  return new Proxy(env, { get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim()) })
+}
+
+/**
+ * Parses a boolean variable in any common spelling.
+ * @returns null if the variable is unset or empty
+ */
+function readBooleanEnv(name: string, env: Readonly<Record<string, string | undefined>>): boolean | null {
+  const text = env[name]?.toLowerCase()
+  if (!text) return null
+  if (['1', 'true', 'yes', 'on'].includes(text)) return true
+  if (['0', 'false', 'no', 'off'].includes(text)) return false
+  throw new StartError(`${name} is "${env[name]}". Set it to 1 for yes or 0 for no.`)
+}
+
+/**
+ * Detects a command such as `npm start --new-network`, in which npm consumes the flag and the
+ * server would silently start without it.
+ */
+function rejectFlagsConsumedByNpm(env: Readonly<Record<string, string | undefined>>): void {
+  if (env.npm_lifecycle_event !== 'start') return
+  const consumed = Object.keys(FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
+  if (consumed === undefined) return
+  // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
+  const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
+  throw new StartError(`npm consumed --${consumed} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${consumed}`)
+}
+
+function readAnchorAfter(text: string | undefined): number | null | undefined {
+  if (!text) return undefined
+  if (text === 'off') return null
+  const { min, max } = ANCHOR_AFTER_S
+  const seconds = Number(text)
+  if (/^\d+$/.test(text) && seconds >= min && seconds <= max) return seconds * 1000
+  throw new StartError(`--anchor-after is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --anchor-after 120.`)
+}
+
+/**
+ * Parses a plot size in MiB.
+ * @returns the size in bytes, or null if none was given
+ */
+export function readPlot(text: string | undefined): number | null {
+  if (!text) return null
+  const bytes = Number(text) * 1024 * 1024
+  if (/^\d+$/.test(text) && bytes >= PLOT_BYTES.min && bytes <= MAX_AGENT_SPACE_BYTES) return bytes
+  throw new StartError(`The plot size is "${text}". Give a whole number of MiB from 1 to 7680, for example --plot 64.`)
+}
+
+function readRole(text: string | undefined): Role {
+  const role = ROLES.find(each => each === (text || 'archive'))
+  if (role === undefined) throw new StartError(`Unknown role "${text}". Choose one of: ${ROLES.join(', ')}.`)
+  return role
+}
+
+function readFlags(args: readonly string[]) {
+  try {
+    return parseArgs({
+      args: [...args],
+      allowNegative: true,
+      options: FLAGS
+    }).values
+  } catch (error) {
+    throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "npm start -- --help" for the options.`)
+  }
+}
+
+function readPort(text: string | undefined): number {
+  if (!text) return 8080
+  const port = Number(text)
+  if (!/^\d+$/.test(text)) throw new StartError(`PORT is "${text}", which is not a number. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`)
+  if (port < 1 || port > MAX_PORT) throw new StartError(`PORT is ${text}, which is out of range. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`)
+  return port
+}
+
+function readHost(text: string | undefined): string {
+  const host = text || '127.0.0.1'
+  if (/[\s/]/.test(host))
+    throw new StartError(`HOST is "${host}", which is not an address. Give 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`)
+  return host
+}
+
+function readInterval(text: string): number {
+  const { min, max } = BLOCK_INTERVAL_MS
+  const interval = Number(text)
+  if (/^\d+$/.test(text) && interval >= min && interval <= max) return interval
+  throw new StartError(`The block interval is "${text}". Give a whole number of milliseconds from ${min} to ${max}, for example --block-interval 2000.`)
+}
+
+function readLeak(text: string | undefined, authority: string | undefined): number | null {
+  if (!text) return null
+  const heights = Number(text)
+  if (!/^\d+$/.test(text) || heights < LEAK_HEIGHTS.min || heights > LEAK_HEIGHTS.max)
+    throw new StartError(`--leak is "${text}". Give a whole number of heights from ${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}, for example --leak 40.`)
+  if (authority) throw new StartError('A room recovers from a lost quorum through an authority or a leak, but not both. Leave out --authority or --leak.')
+  return heights
+}
+
+/** Checks only the syntax. The names are validated later, once the node's rules are loaded. */
+function readFamily(text: string | undefined): ServerOptions['family'] {
+  if (!text) return null
+  const [kind = '', ...changes] = text.split(',')
+  const [name, mode, ...extraParts] = kind.split(':')
+  const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change.trim()))
+  if (name && extraParts.length === 0 && parameters.every(found => found !== null))
+    return { name, mode: mode ? mode : null, parameters: Object.fromEntries(parameters.map(([, parameter, value]) => [parameter!, Number(value)])) }
+  throw new StartError(`--family is "${text}". Give a name or name:mode, optionally followed by parameters, for example --family vision,backups=3.`)
+}
+
+function readMembership(text: string | undefined): Membership | null {
+  if (!text) return null
+  const known = MEMBERSHIP_NAMES.find(name => name === text)
+  if (known !== undefined) return known
+  throw new StartError(`Unknown membership "${text}". Choose one of: ${MEMBERSHIP_NAMES.join(', ')}.`)
+}
+
+function readTransfer(exported: string | undefined, imported: string | undefined, withKey: boolean): ServerOptions['transfer'] {
+  if (exported !== undefined && imported !== undefined) throw new StartError('--export and --import cannot be combined. Give only one of them.')
+  if (withKey && exported === undefined) throw new StartError('--with-key requires --export. Add --export <file>, or leave out --with-key.')
+  if (exported !== undefined) return { kind: 'export', file: exported, withKey }
+  return imported === undefined ? null : { kind: 'import', file: imported }
+}
+
+function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick<ServerOptions, 'passphrase' | 'legacyPassphrases'> {
+  const file = env.QUORUMBLE_PASSPHRASE_FILE
+  if (!file) return { passphrase: env.QUORUMBLE_PASSPHRASE || null }
+  if (env.QUORUMBLE_PASSPHRASE) throw new StartError('QUORUMBLE_PASSPHRASE and QUORUMBLE_PASSPHRASE_FILE are both set. Set one of them.')
+  let bytes: Buffer
+  try {
+    if (statSync(file).size > MAX_PASSPHRASE_FILE_BYTES)
+      throw new StartError(`${file} is too large to be a passphrase file. Set QUORUMBLE_PASSPHRASE_FILE to a file whose first line is the passphrase.`)
+    bytes = readFileSync(file)
+  } catch (error) {
+    if (error instanceof StartError) throw error
+    throw new StartError(`The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check QUORUMBLE_PASSPHRASE_FILE.`)
+  }
+  const text = decodeTextFile(bytes)
+  if (text === null) throw new StartError(notUnicodeMessage(file))
+  const passphrase = text.split('\n', 1)[0]!
+  if (passphrase === '') throw new StartError(`The first line of ${file} is empty. Put the passphrase on that line.`)
+  // The second candidate covers a file that was in a legacy encoding and has since been converted
+  // to UTF-8, as this release requires.
+  const legacyPassphrases = [bytes.toString('utf8').split(/\r?\n/, 1)[0]!, passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')].filter(each => each !== passphrase)
+  return legacyPassphrases.length === 0 ? { passphrase } : { passphrase, legacyPassphrases }
+}
+
+const PUBLIC_KEY = /^[0-9a-f]{64}$/
+
+function readInvited(text: string | undefined): ServerOptions['invited'] {
+  if (text === undefined) return []
+  return text.split(',').map(part => {
+    const [keyText, ...name] = part.split('=')
+    const publicKey = cleanPastedHex(keyText!)
+    if (!PUBLIC_KEY.test(publicKey))
+      throw new StartError(`"${part}" is not a valid guest. Give the 64 hex digits of a public key and an optional name: --invite <key>=Ada,<key>=Ben.`)
+    return { publicKey, name: name.join('=').trim() || `Guest-${publicKey.slice(0, 4)}` }
+  })
+}
+
+function readAuthority(text: string | undefined): string | null {
+  if (!text) return null
+  const publicKey = cleanPastedHex(text)
+  if (PUBLIC_KEY.test(publicKey)) return publicKey
+  throw new StartError('--authority must be a public key of 64 hex digits. The Node screen shows the key of a tab.')
+}

@@ -1,0 +1,52 @@
+/** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
+import type { PauseView, Status } from '../../src/bridge/views'
+import { NEW_ROOM_AFTER_MS } from '../../src/node/recovery/newRoomPolicy'
+
+/**
+ * Limits the missing validators that are listed by name, since more would bury the instructions.
+ */
+const MAX_NAMES = 12
+
+export class PauseReporter {
+  /** The final height at which the pause was reported. */
+  #pausedAt: number | null = null
+
+  /** @param isReplaceable returns whether the server would start a new room for a newcomer */
+  constructor(readonly isReplaceable: (status: Status) => boolean) {}
+
+  /** @returns the text to print, or null if nothing has changed */
+  update(status: Status): string | null {
+    const { paused, finalHeight } = status
+    if (this.#pausedAt !== null) {
+      if (paused !== null || finalHeight <= this.#pausedAt) return null
+      this.#pausedAt = null
+      return `The room has resumed: block ${finalHeight} is final.`
+    }
+    if (paused === null) return null
+    this.#pausedAt = finalHeight
+    const lines = [`The room is paused at final block ${finalHeight}. ${missingText(paused)}`, ...choices(status)]
+    if (this.isReplaceable(status))
+      lines.push(
+        `  If no class is running and a newcomer is waiting after ${NEW_ROOM_AFTER_MS / 1000} s, the server starts a new room (--no-auto-new-room prevents that).`
+      )
+    return lines.join('\n')
+  }
+}
+
+function missingText({ missing }: PauseView): string {
+  if (missing.length === 0) return 'The validators are connected, but too few of them can vote.'
+  // Names come from visitors, and must not carry escape sequences or reorder the line.
+  const names = missing.slice(0, MAX_NAMES).map(({ name }) => name.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ''))
+  const more = missing.length > MAX_NAMES ? ` and ${missing.length - MAX_NAMES} more` : ''
+  return `Missing validators: ${names.join(', ')}${more}. The room resumes when enough of them return.`
+}
+
+function choices({ room }: Status): string[] {
+  const newRoom = '  To start a new room, restart the server with --new-network. The old room is set aside, and --reopen brings it back.'
+  if (room.authority === null) return [newRoom]
+  if (!room.authority.mine) return ["  Only the room's authority, which is not this server, can force a restart."]
+  return [
+    '  To force a restart with those present, restart the server with --re-anchor. History is kept, but blocks finalised elsewhere would be lost.',
+    newRoom
+  ]
+}

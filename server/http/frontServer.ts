@@ -1,0 +1,156 @@
+/**
+ * The HTTP server on the single public port. It serves the page and the API, and passes WebSocket
+ * upgrades to the relay.
+ */
+import { createServer } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
+import type { AddressInfo, Socket } from 'node:net'
+import { POST_PATHS } from './endpoints'
+import { StartError } from '../cli/options'
+import type { RelayGate } from './relayGate'
+import { sendError, sendFile, sendNotFoundPage } from './responses'
+import type { StaticFile } from './staticFiles'
+
+/**
+ * Maximum length of the path and query, in characters. Valid URLs are far shorter: a block hash has
+ * 64.
+ */
+const MAX_URL_LENGTH = 2_048
+/** Maximum size of a request's headers. Browsers send a few hundred bytes. */
+const MAX_HEADER_BYTES = 16 * 1024
+/** GET and HEAD requests must not have a body. */
+const MAX_BODY_BYTES = 0
+/** Time allowed for sending the request headers, so that a slow client cannot tie up a socket. */
+const HEADERS_TIMEOUT_MS = 10_000
+/** Time allowed for sending an entire request. */
+const REQUEST_TIMEOUT_MS = 30_000
+/** A client that reads nothing of its response for this long is disconnected. */
+const IDLE_TIMEOUT_MS = 30_000
+/** How long an idle connection stays open for the page's next request. */
+const KEEP_ALIVE_MS = 5_000
+/**
+ * Maximum concurrent TCP connections: enough for all relay sockets and as many HTTP clients again.
+ */
+const MAX_CONNECTIONS = 2_048
+
+/**
+ * Handles requests that are not for static files.
+ * @returns false if the handler does not serve this path
+ */
+export type Handler = (request: IncomingMessage, response: ServerResponse, path: string) => Promise<boolean>
+
+export interface FrontServerInit {
+  files: ReadonlyMap<string, StaticFile>
+  /** Serves the API, the metrics and the health check. */
+  handler: Handler
+  gate: RelayGate
+  /** Defaults to `IDLE_TIMEOUT_MS`. */
+  idleTimeoutMs?: number
+}
+
+export class FrontServer {
+  private readonly server: Server
+  private readonly sockets = new Set<Socket>()
+
+  constructor(private readonly init: FrontServerInit) {
+    this.server = createServer({
+      maxHeaderSize: MAX_HEADER_BYTES,
+      headersTimeout: HEADERS_TIMEOUT_MS,
+      requestTimeout: REQUEST_TIMEOUT_MS,
+      keepAliveTimeout: KEEP_ALIVE_MS
+    })
+    this.server.maxConnections = MAX_CONNECTIONS
+    // The relay gate sets a separate timeout on relayed sockets.
+    this.server.timeout = init.idleTimeoutMs ?? IDLE_TIMEOUT_MS
+    this.server.on('connection', (socket: Socket) => {
+      this.sockets.add(socket)
+      socket.once('close', () => this.sockets.delete(socket))
+    })
+    this.server.on('request', (request, response) => {
+      void this.answer(request, response)
+    })
+    this.server.on('upgrade', (request, socket, head) => init.gate.upgrade(request, socket, head))
+  }
+
+  /**
+   * @param port 0 selects any free port
+   * @returns the bound port
+   * @throws StartError if the address cannot be bound
+   */
+  listen(host: string, port: number): Promise<number> {
+    return new Promise((resolve, reject) => {
+      const onListenError = (error: NodeJS.ErrnoException): void => reject(listenError(error, host, port))
+      this.server.once('error', onListenError)
+      this.server.listen(port, host, () => {
+        this.server.off('error', onListenError)
+        resolve((this.server.address() as AddressInfo).port)
+      })
+    })
+  }
+
+  /** Stops listening and closes all connections. */
+  async close(): Promise<void> {
+    this.init.gate.close()
+    const closed = new Promise<void>(resolve => {
+      this.server.close(() => resolve())
+    })
+    for (const socket of this.sockets) socket.destroy()
+    await closed
+  }
+
+  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    response.on('error', () => response.destroy())
+    try {
+      await this.route(request, response)
+    } catch {
+      // An exception here is a server bug. Report it to the client as a 500 and keep the process
+      // running.
+      if (response.headersSent) response.destroy()
+      else sendError(request, response, 500, { code: 'internal', message: 'Internal server error. Try again, and report the problem if it persists.' })
+    }
+  }
+
+  private async route(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const url = request.url ?? '/'
+    if (url.length > MAX_URL_LENGTH)
+      return sendError(request, response, 414, { code: 'url-too-long', message: `The URL is longer than ${MAX_URL_LENGTH} characters.` })
+    const path = url.split(/[?#]/)[0] ?? '/'
+    const isAllowedPost = request.method === 'POST' && POST_PATHS.includes(path)
+    if (request.method !== 'GET' && request.method !== 'HEAD' && !isAllowedPost) {
+      return sendError(
+        request,
+        response,
+        405,
+        { code: 'method-not-allowed', message: `Use GET or HEAD. Only ${POST_PATHS.join(' and ')} accept POST.` },
+        { allow: 'GET, HEAD', connection: 'close' }
+      )
+    }
+    if (!isAllowedPost && hasBody(request))
+      return sendError(request, response, 413, { code: 'body-too-large', message: 'GET and HEAD requests must not have a body.' }, { connection: 'close' })
+    if (await this.init.handler(request, response, path)) return
+    const file = this.init.files.get(path)
+    if (file) return sendFile(request, response, file)
+    sendNotFoundPage(request, response, this.init.files.size > 0)
+  }
+}
+
+const hasBody = (request: IncomingMessage): boolean =>
+  request.headers['transfer-encoding'] !== undefined || Number(request.headers['content-length'] ?? 0) > MAX_BODY_BYTES
+
+function listenError(error: NodeJS.ErrnoException, host: string, port: number): Error {
+  switch (error.code) {
+    case 'EADDRINUSE':
+      return new StartError(
+        `Port ${port} is taken by another program. Stop that program, or choose another port, for example PORT=${port < 65_535 ? port + 1 : port - 1} npm start.`
+      )
+    case 'EACCES':
+      return new StartError(`This user is not permitted to listen on port ${port}. Choose a port above 1023, for example PORT=8080 npm start.`)
+    case 'EADDRNOTAVAIL':
+    case 'ENOTFOUND':
+    case 'EAI_AGAIN':
+    case 'EINVAL':
+      return new StartError(`HOST is "${host}", which is not an address of this machine. Use 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`)
+    default:
+      return error
+  }
+}

@@ -1,0 +1,39 @@
+import '../../src/platform/server/polyfills'
+import { networkInterfaces } from 'node:os'
+import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { expect, it, onTestFinished } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { isLocalClient } from './requestAddress'
+import { openNode } from '../node/openNode'
+import { readOptions } from '../cli/options'
+import { openPeer } from '../node/peer'
+import { startServer } from '../server'
+import { scratchFolder } from '../testing/released'
+
+const OWN_ADDRESS = Object.values(networkInterfaces()).flat().at(-1).address
+
+it.each([
+  ['127.0.0.1', undefined, true],
+  ['::ffff:127.0.0.1', undefined, true],
+  [OWN_ADDRESS, undefined, true],
+  ['203.0.113.7', undefined, false],
+  ['203.0.113.7', '127.0.0.1', false],
+  ['::1', '203.0.113.7', false],
+  ['::1', '127.0.0.1, 203.0.113.7', false],
+  ['::1', OWN_ADDRESS, true],
+  ['::1', '[::1]:5000, 127.0.0.1:5001', true]
+])('classifies a client at %s with X-Forwarded-For %s as local: %s', (remoteAddress, forwarded, isLocal) => {
+  expect(isLocalClient({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } })).toBe(isLocal)
+})
+
+it('reports a peer that connects over loopback to the node as local', { tags: 'slow', timeout: scaledTimeout(60_000) }, async () => {
+  const folder = scratchFolder()
+  const record = join(folder, 'inputs')
+  const options = { ...readOptions(['--data', join(folder, 'data')], {}), port: 0, record }
+  const server = await startServer(options, openNode, join(folder, 'no page'))
+  onTestFinished(() => server.stop())
+  const peer = await openPeer({ join: `http://127.0.0.1:${server.port}`, name: null, dataDirectory: null, program: null })
+  onTestFinished(peer.stop)
+  await expect.poll(() => readFileSync(record, 'utf8'), { timeout: scaledTimeout(30_000) }).toMatch(/"peers":\["(\w+)"\],"local":\["\1"\]/)
+})

@@ -1,0 +1,166 @@
+import { createServer as createHttp } from 'node:http'
+import type { Server as HttpServer } from 'node:http'
+import { connect, createServer } from 'node:net'
+import type { AddressInfo, Server, Socket } from 'node:net'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { RELAY_LIMITS, RelayGate } from './relayGate'
+import type { RelayLimits } from './relayGate'
+
+const cleanups: (() => void)[] = []
+afterEach(() => cleanups.splice(0).forEach(close => close()))
+
+const listen = (server: Server | HttpServer): Promise<number> =>
+  new Promise(resolve => server.listen(0, '127.0.0.1', () => resolve((server.address() as AddressInfo).port)))
+
+/**
+ * A fake libp2p listener that completes the handshake, records the request head and then echoes all
+ * data.
+ */
+async function echoListener(): Promise<{ port: number; heads: string[]; sockets: Set<Socket> }> {
+  const heads: string[] = []
+  const sockets = new Set<Socket>()
+  const server = createServer(socket => {
+    sockets.add(socket)
+    socket.on('error', () => socket.destroy())
+    socket.on('close', () => sockets.delete(socket))
+    socket.once('data', first => {
+      const at = first.indexOf('\r\n\r\n') + 4
+      heads.push(first.subarray(0, at).toString())
+      socket.write('HTTP/1.1 101 Switching Protocols\r\n\r\n')
+      socket.write(first.subarray(at))
+      socket.pipe(socket)
+    })
+  })
+  cleanups.push(() => server.close())
+  return { port: await listen(server), heads, sockets }
+}
+
+async function startGate(relayPort: number | null, limits: Partial<RelayLimits> = {}): Promise<{ gate: RelayGate; port: number }> {
+  const gate = new RelayGate(() => relayPort, { ...RELAY_LIMITS, ...limits })
+  const front = createHttp()
+  front.on('upgrade', (request, socket, head) => gate.upgrade(request, socket, head))
+  cleanups.push(() => {
+    gate.close()
+    front.close()
+  })
+  return { gate, port: await listen(front) }
+}
+
+const upgrade = (path: string, extra = ''): string =>
+  `GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: k3y\r\n\r\n${extra}`
+
+class Client {
+  text = ''
+  closed = false
+  readonly socket: Socket
+
+  constructor(port: number, first: string) {
+    this.socket = connect(port, '127.0.0.1', () => this.socket.write(first))
+    this.socket.on('data', chunk => (this.text += chunk.toString('latin1')))
+    this.socket.on('error', () => undefined)
+    this.socket.on('close', () => (this.closed = true))
+    cleanups.push(() => this.socket.destroy())
+  }
+  async receives(text: string): Promise<void> {
+    await vi.waitFor(() => expect(this.text).toContain(text), scaledTimeout(5000))
+  }
+  async closes(): Promise<void> {
+    await vi.waitFor(() => expect(this.closed).toBe(true), scaledTimeout(5000))
+  }
+}
+
+describe('RelayGate', () => {
+  it.each(['/', '/relay', '/relay?x=1'])('forwards an upgrade at %s to the listener, including the handshake', async path => {
+    const listener = await echoListener()
+    const { gate, port } = await startGate(listener.port)
+    const client = new Client(port, upgrade(path, 'early'))
+    await client.receives('101 Switching')
+    await client.receives('early')
+    client.socket.write('later')
+    await client.receives('later')
+    expect(listener.heads[0]).toMatch(/^GET \/ HTTP\/1\.1\r\n/)
+    expect(listener.heads[0]).toContain('Sec-WebSocket-Key: k3y')
+    expect(gate.size).toBe(1)
+    client.socket.end()
+    await vi.waitFor(() => expect([gate.size, listener.sockets.size]).toEqual([0, 0]), scaledTimeout(5000))
+  })
+
+  it.each([
+    ['another path', upgrade('/elsewhere'), '404'],
+    ['another protocol', upgrade('/').replace('websocket', 'h2c'), '400'],
+    ['another method', upgrade('/').replace('GET', 'POST'), '400']
+  ])('rejects %s', async (_, head, status) => {
+    const { port } = await startGate((await echoListener()).port)
+    const client = new Client(port, head)
+    await client.receives(`HTTP/1.1 ${status}`)
+    await client.closes()
+  })
+
+  it('returns 503 before the relay has started, and 502 when it is unreachable', async () => {
+    const early = new Client((await startGate(null)).port, upgrade('/'))
+    await early.receives('HTTP/1.1 503')
+    const gone = createServer()
+    const port = await listen(gone)
+    await new Promise(resolve => gone.close(resolve))
+    const late = new Client((await startGate(port)).port, upgrade('/'))
+    await late.receives('HTTP/1.1 502')
+    await late.closes()
+  })
+
+  it('enforces the per-address and total socket limits, and frees capacity on close (S10)', async () => {
+    const listener = await echoListener()
+    const { port } = await startGate(listener.port, { maxSocketsPerAddress: 2 })
+    const [first, second] = [new Client(port, upgrade('/')), new Client(port, upgrade('/'))]
+    await Promise.all([first.receives('101'), second.receives('101')])
+    await new Client(port, upgrade('/')).receives('HTTP/1.1 429')
+    first.socket.destroy()
+    await vi.waitFor(() => expect(listener.sockets.size).toBe(1), scaledTimeout(5000))
+    await new Client(port, upgrade('/')).receives('101')
+
+    const small = await startGate(listener.port, { maxSockets: 1 })
+    await new Client(small.port, upgrade('/')).receives('101')
+    await new Client(small.port, upgrade('/')).receives('HTTP/1.1 503')
+  })
+
+  it('throttles a client to the rate limit without dropping data', async () => {
+    const listener = await echoListener()
+    const { port } = await startGate(listener.port, { bytesPerSecond: 200_000, burstBytes: 10_000 })
+    const client = new Client(port, upgrade('/'))
+    await client.receives('101')
+    const started = performance.now()
+    const before = client.text.length
+    const bytes = 80_000
+    client.socket.write('x'.repeat(bytes))
+    await vi.waitFor(() => expect(client.text.length - before).toBeGreaterThanOrEqual(bytes), scaledTimeout(5000))
+    client.socket.write('end')
+    await client.receives('end')
+    // The last write gets through only after all bytes beyond the burst allowance have been
+    // throttled.
+    expect(performance.now() - started).toBeGreaterThan(((bytes - 10_000) / 200_000) * 1000 * 0.8)
+  })
+
+  it('closes an idle socket, and closes all sockets on shutdown', async () => {
+    const listener = await echoListener()
+    const silent = new Client((await startGate(listener.port, { idleTimeoutMs: 1_000 })).port, upgrade('/'))
+    await silent.receives('101')
+    await silent.closes()
+    const { gate, port } = await startGate(listener.port)
+    const client = new Client(port, upgrade('/'))
+    await client.receives('101')
+    gate.close()
+    await client.closes()
+    await new Client(port, upgrade('/')).receives('HTTP/1.1 503')
+    await vi.waitFor(() => expect(listener.sockets.size).toBe(0), scaledTimeout(5000))
+  })
+
+  it('closes the client socket when the listener resets the connection', async () => {
+    const listener = await echoListener()
+    const { gate, port } = await startGate(listener.port)
+    const client = new Client(port, upgrade('/'))
+    await client.receives('101')
+    for (const socket of listener.sockets) socket.resetAndDestroy()
+    await client.closes()
+    await vi.waitFor(() => expect(gate.size).toBe(0), scaledTimeout(5000))
+  })
+})

@@ -1,0 +1,47 @@
+/**
+ * Tests the real relay behind the real front server, as a tab uses it with the address from
+ * /api/bootstrap.
+ */
+import '../../src/platform/server/polyfills'
+import { afterEach, expect, it, vi } from 'vitest'
+import type { Network, NetworkHandlers } from '../../src/node/ports'
+import { createRelayNetwork } from '../../src/platform/server/relayNode'
+import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
+import { relayMultiaddr } from './requestAddress'
+import { FrontServer } from './frontServer'
+import { RelayGate } from './relayGate'
+
+const NETWORK_ID = 'through-the-front'
+/** Allows two libp2p nodes to finish their handshakes on two busy cores. */
+const CONNECT_TIMEOUT_MS = 20_000
+
+const cleanups: (() => Promise<void>)[] = []
+afterEach(async () => {
+  for (const close of cleanups.splice(0).reverse()) await close()
+})
+
+const randomSecretKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(32))
+const handlers: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_, bytes) => bytes, onLinks: () => undefined }
+
+async function started(network: Network): Promise<Network> {
+  await network.start(handlers)
+  cleanups.push(() => network.stop())
+  return network
+}
+
+it('lets two tabs connect to the relay and reach each other through it', async () => {
+  const relay = await createRelayNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, listenPort: 0, announce: [] })
+  const gate = new RelayGate(() => relay.listenPort)
+  const front = new FrontServer({ files: new Map(), gate, handler: async () => false })
+  const port = await front.listen('127.0.0.1', 0)
+  cleanups.push(() => front.close())
+  await started(relay.network)
+  const address = relayMultiaddr({ host: '127.0.0.1', port, secure: false }, relay.network.peerId)
+  const tab = (): Promise<Network> =>
+    createTabNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, relays: [address], webrtc: null, rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 }) })
+  const [a, b] = [await started(await tab()), await started(await tab())]
+  await vi.waitFor(() => expect(a.links().map(link => link.peerId)).toContain(b.peerId), { timeout: CONNECT_TIMEOUT_MS, interval: 100 })
+  expect(gate.size).toBe(2)
+  const answer = await a.request(b.peerId, Uint8Array.of(1, 2, 3), 5_000)
+  expect(answer).toEqual(Uint8Array.of(1, 2, 3))
+})

@@ -1,0 +1,55 @@
+/**
+ * Determines the address at which a client reached this server, and from it the relay address that
+ * the client should dial.
+ */
+import { isIP } from 'node:net'
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
+import { isOwnAddress } from '../../src/platform/server/ownAddress'
+
+/** A DNS name has at most 253 characters, and an IPv6 address has fewer. */
+const MAX_HOST_LENGTH = 253
+const DNS_NAME = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*\.?$/i
+
+/** The address to which the client sent its request. */
+export interface RequestedAddress {
+  /** DNS name or IP address, without brackets. */
+  host: string
+  port: number
+  /** True if the client connected through a TLS proxy. */
+  secure: boolean
+}
+
+/**
+ * Parses the Host and X-Forwarded-Proto headers. Both are untrusted, which is safe because the
+ * result goes back only to the client that sent them and contains only a well-formed host and port.
+ * @returns null if the Host header is malformed
+ */
+export function requestedAddress(headers: IncomingHttpHeaders): RequestedAddress | null {
+  // Each proxy appends an entry, so the first one is the protocol that the client used.
+  const secure = /^\s*https\s*(?:,|$)/i.test(String(headers['x-forwarded-proto'] ?? ''))
+  const match = /^(?:\[([0-9a-f:.]+)\]|([^[\]:]+))(?::(\d{1,5}))?$/i.exec(headers.host ?? '')
+  const host = match?.[1] ?? match?.[2] ?? ''
+  const port = match?.[3] === undefined ? (secure ? 443 : 80) : Number(match[3])
+  const wellFormed = match?.[1] ? isIP(host) === 6 : isIP(host) === 4 || (DNS_NAME.test(host) && !/^[\d.]+$/.test(host))
+  if (host.length > MAX_HOST_LENGTH || !wellFormed || port < 1 || port > 65_535) return null
+  return { host: host.toLowerCase(), port, secure }
+}
+
+/**
+ * Whether the client runs on this machine. Behind a reverse proxy on this machine, the forwarded
+ * addresses decide.
+ */
+export function isLocalClient({ socket, headers }: IncomingMessage): boolean {
+  const forwarded = String(headers['x-forwarded-for'] ?? '').match(/[^\s,]+/g) ?? []
+  // Some proxies append the client's port.
+  const hosts = forwarded.map(entry => entry.replace(/^\[(.*)\](?::\d+)?$|^([\d.]+):\d+$/, '$1$2'))
+  return [socket.remoteAddress ?? '', ...hosts].every(isOwnAddress)
+}
+
+/**
+ * Builds the multiaddr that a tab dials, e.g. `/dns4/class.example/tcp/443/tls/ws/p2p/12D3Koo…`.
+ */
+export function relayMultiaddr({ host, port, secure }: RequestedAddress, peerId: string): string {
+  const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
+  return `/${kind}/${host}/tcp/${port}${secure ? '/tls' : ''}/ws/p2p/${peerId}`
+}

@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest'
+import { fromHex } from '../../src/core/encoding/bytes'
+import { decode } from '../../src/core/encoding/codec'
+import { publicKeyOf } from '../../src/core/crypto/ed25519'
+import { Transaction } from '../../src/core/schema'
+import { writeKeyFile } from '../../src/node/storage/keyFile'
+import { newKey, signTransaction } from './signTransaction'
+
+const networkId = 'ab'.repeat(32)
+const secretKey = new Uint8Array(32).fill(3)
+const key = writeKeyFile({ secretKey, name: 'Ada' }, networkId, { height: 0, promises: 0 })
+
+describe('signing without a node', () => {
+  it('encodes a transaction with the given key and nonce', () => {
+    const signed = signTransaction({ key, networkId, nonce: 4, intent: { kind: 'transfer', to: 'cd'.repeat(32), amount: '1500', fee: '10' } })
+    expect(signed.ok).toBe(true)
+    const read = decode(Transaction, fromHex(signed.ok ? signed.value : '')!)
+    expect(read).toMatchObject({ ok: true, value: { sender: publicKeyOf(secretKey), nonce: 4, fee: 10n } })
+  })
+
+  it('generates a different key each time, and rejects an invalid name or network id', () => {
+    const keys = [1, 2].map(() => newKey({ name: 'Ben', networkId }))
+    const senders = keys.map(each => {
+      const signed = signTransaction({ key: each.ok ? each.value : '', networkId, nonce: 0, intent: { kind: 'register', name: 'Ben' } })
+      const read = decode(Transaction, fromHex(signed.ok ? signed.value : '')!)
+      return read.ok ? read.value.sender.join() : read.detail
+    })
+    expect(new Set(senders).size).toBe(2)
+    expect(newKey({ name: ' ', networkId })).toMatchObject({ ok: false, code: 'bad-name' })
+    expect(newKey({ name: 'Ben', networkId: 'ab' })).toMatchObject({ ok: false, code: 'bad-network' })
+  })
+
+  it.each([
+    [{ key: 'no key' }, 'bad-key'],
+    [{ networkId: 'ab' }, 'bad-network'],
+    [{ intent: { kind: 'heartbeat' } }, 'needs-node'],
+    [{ intent: { kind: 'transfer', to: 'x', amount: '1' } }, 'bad-recipient']
+  ] as const)('rejects %j', (wrong, code) => {
+    const signed = signTransaction({ key, networkId, nonce: 0, intent: { kind: 'leave' }, ...wrong } as Parameters<typeof signTransaction>[0])
+    expect(signed).toMatchObject({ ok: false, code })
+  })
+})

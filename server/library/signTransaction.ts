@@ -1,0 +1,69 @@
+/**
+ * Signs transactions for `POST /api/transactions` with a key file alone, without a node or a
+ * network connection.
+ */
+import { getRandomValues } from 'node:crypto'
+import type { Result as ApiResult, TransactionIntent } from '../../src/bridge/api'
+import { fromHex, toHex } from '../../src/core/encoding/bytes'
+import type { BlockEntry } from '../../src/core/chain/blockTree'
+import { encode } from '../../src/core/encoding/codec'
+import { createSigner, publicKeyOf } from '../../src/core/crypto/ed25519'
+import { Transaction } from '../../src/core/schema'
+import { signTransaction as sign } from '../../src/core/crypto/signing'
+import { checkName } from '../../src/core/names'
+import { readKeyFile, writeKeyFile } from '../../src/node/storage/keyFile'
+import { payloadOf } from '../../src/node/transactions/payloads'
+import { parseIntent } from '../../src/node/transactions/intents'
+
+/**
+ * The error for transactions that refer to blocks or depend on the state, which only a node can
+ * build.
+ */
+const NEEDS_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'This transaction depends on the chain, so only a node can sign it. Submit it through a running node.' }
+
+const BAD_NETWORK: ApiResult<never> = { ok: false, code: 'bad-network', message: 'The network id must have 64 hex digits. You can get it from /api/status.' }
+
+export interface Newcomer {
+  name: string
+  networkId: string
+}
+
+/** @returns the text of a key file for a new key that has not signed anything */
+export function newKey({ name, networkId }: Newcomer): ApiResult<string> {
+  const checked = checkName(name)
+  if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
+  if (fromHex(networkId)?.length !== 32) return BAD_NETWORK
+  const secretKey = getRandomValues(new Uint8Array(32))
+  return { ok: true, value: writeKeyFile({ secretKey, name: checked.value }, networkId, { height: 0, promises: 0 }) }
+}
+
+export interface Unsigned {
+  /** The text of an agent's key file. */
+  key: string
+  networkId: string
+  /**
+   * The nonce of the agent's next transaction, as `/api/agents` reports it, or 0 for an
+   * unregistered agent.
+   */
+  nonce: number
+  intent: TransactionIntent
+}
+
+/** @returns the signed transaction, hex-encoded */
+export function signTransaction({ key, networkId, nonce, intent }: Unsigned): ApiResult<string> {
+  const file = readKeyFile(key)
+  if (!file.ok) return { ok: false, code: file.code, message: file.detail }
+  const network = fromHex(networkId)
+  if (network?.length !== 32) return BAD_NETWORK
+  const { secretKey } = file.value.identity
+  const sender = publicKeyOf(secretKey)
+  const parsed = parseIntent(intent, { publicKey: sender, record: null, stateAt: () => null })
+  if (!parsed.ok) return parsed
+  const { kind } = parsed.value
+  if (kind === 'heartbeat' || kind === 'configure' || kind === 'plot' || kind === 'reanchor') return NEEDS_NODE
+  // None of the remaining kinds refers to a block or an epoch, so placeholders are safe here.
+  const composed = payloadOf(parsed.value, null as unknown as BlockEntry, 0)
+  if (!composed.ok) return { ok: false, code: composed.code, message: composed.detail }
+  const { transaction, fee = 0n, payload } = composed.value
+  return { ok: true, value: toHex(encode(Transaction, sign(network, { kind: transaction, sender, nonce, fee, payload }, createSigner(secretKey)))) }
+}

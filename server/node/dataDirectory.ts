@@ -1,0 +1,79 @@
+/** Defines the layout of the server's data folder, and sets rooms aside and reopens them. */
+import { readdir, rename, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { StartError } from '../cli/options'
+
+/**
+ * Holds each key's signing watermark. It is outside the store's folder so that it survives if the
+ * store is lost or replaced (R6).
+ */
+export const WATERMARKS_FOLDER = 'promises'
+
+const STORE_FOLDER = 'node'
+const ASIDE_PREFIX = `${STORE_FOLDER}-until-`
+const AUTOMATIC_SUFFIX = '-auto'
+/**
+ * Limits the rooms that the server retains after setting them aside automatically, since visitors
+ * can trigger that repeatedly.
+ */
+export const MAX_AUTOMATIC_ROOMS = 20
+
+export const storeDirectory = (dataDirectory: string): string => join(dataDirectory, STORE_FOLDER)
+
+/**
+ * Renames the store's folder. The store must be closed.
+ * @returns the new folder name, or null if there is no store
+ * @throws StartError
+ */
+export async function setRoomAside(dataDirectory: string, now: Date, by: 'operator' | 'server' = 'operator'): Promise<string | null> {
+  const directory = storeDirectory(dataDirectory)
+  if (!(await stat(directory).catch(() => null))) return null
+  const name = `${ASIDE_PREFIX}${now.toISOString().replace(/[:.]/g, '-')}${by === 'server' ? AUTOMATIC_SUFFIX : ''}`
+  await move(directory, join(dataDirectory, name))
+  return name
+}
+
+/** Sets the current room aside and puts the named one in its place. @throws StartError */
+export async function reopenRoom(dataDirectory: string, name: string, now: Date): Promise<void> {
+  const rooms = await roomsSetAside(dataDirectory)
+  if (!rooms.includes(name)) {
+    const remedy = rooms.length === 0 ? 'No room has been set aside there.' : `Give --reopen one of: ${rooms.join(', ')}.`
+    throw new StartError(`${dataDirectory} has no room named "${name}". ${remedy}`)
+  }
+  await setRoomAside(dataDirectory, now)
+  await move(join(dataDirectory, name), storeDirectory(dataDirectory))
+}
+
+/**
+ * Deletes automatically set-aside rooms beyond the limit, but never the newest. The smallest go
+ * first, so a run of short-lived rooms cannot push out a long history.
+ * @returns the deleted folder names
+ */
+export async function pruneAutomaticRooms(dataDirectory: string): Promise<string[]> {
+  const names = (await roomsSetAside(dataDirectory)).filter(name => name.endsWith(AUTOMATIC_SUFFIX))
+  if (names.length <= MAX_AUTOMATIC_ROOMS) return []
+  const older = await Promise.all(names.slice(0, -1).map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) })))
+  const surplus = older.sort((a, b) => a.bytes - b.bytes).slice(0, names.length - MAX_AUTOMATIC_ROOMS)
+  for (const { name } of surplus) await rm(join(dataDirectory, name), { recursive: true })
+  return surplus.map(({ name }) => name)
+}
+
+/** Lists the folder names of the rooms that were set aside, oldest first. */
+async function roomsSetAside(dataDirectory: string): Promise<string[]> {
+  const names = await readdir(dataDirectory).catch(() => [])
+  return names.filter(name => name.startsWith(ASIDE_PREFIX)).sort()
+}
+
+async function folderBytes(folder: string): Promise<number> {
+  let bytes = 0
+  for (const name of await readdir(folder, { recursive: true })) bytes += (await stat(join(folder, name))).size
+  return bytes
+}
+
+async function move(from: string, to: string): Promise<void> {
+  try {
+    await rename(from, to)
+  } catch (error) {
+    throw new StartError(`The room in ${from} cannot be moved (${(error as NodeJS.ErrnoException).code}). Choose another folder with --data.`)
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Builds the genesis of the network that a server creates on its first start, with the server as
+ * the only validator.
+ */
+import { fromHex } from '../../src/core/encoding/bytes'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../src/core/consensus/validatorSet'
+import { DAY_MS } from '../../src/core/families/midnight/parameters'
+import { checkConfig, configWith, familyModule, FAMILIES } from '../../src/core/families/registry'
+import { RECOVERABLE_PARAMETERS, checkGenesis, createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../../src/core/chain/genesis'
+import type { Founder, NetworkOptions } from '../../src/core/chain/genesis'
+import type { ChainConfig, Genesis } from '../../src/core/schema'
+import { TIERS } from '../../src/core/state/stake'
+import { foundersPlot } from '../../src/node/production/foundersPlot'
+import { StartError } from '../cli/options'
+import type { Membership, ServerOptions } from '../cli/options'
+
+const NETWORK_NAME = 'Quorumble'
+
+/** The smallest deposit that carries voting power. */
+const FOUNDER_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposit
+/**
+ * The block reward under stake membership: ten blocks earn one voting deposit. With the default
+ * reward, the founder would be the only validator for hours. Families that pay from a pool apply
+ * their own rule.
+ */
+const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
+
+/** The server options that determine the genesis. */
+type GenesisOptions = Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'>
+type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
+
+/**
+ * Gives the founder whatever each membership kind requires, so that it can vote from the first
+ * block.
+ */
+const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admission> = {
+  open: founder => ({ membership: MEMBERSHIP_OPEN, founders: [founder] }),
+  invited: founder => ({ membership: MEMBERSHIP_INVITED, founders: [founder] }),
+  stake: founder => ({ membership: MEMBERSHIP_STAKE, founders: [{ ...founder, deposit: FOUNDER_DEPOSIT }], blockReward: STAKE_REWARD }),
+  space: (founder, rules) => ({ membership: MEMBERSHIP_SPACE, founders: [founder], plots: [foundersPlot(founder.publicKey, rules)] })
+}
+
+/**
+ * Builds a genesis with the server as its only founder. An authority with a different key registers
+ * later, when its tab connects. As a second founder it could become the senior validator, and then
+ * no block would be final until it connected.
+ * @param founder the server's agent
+ * @param unique the genesis time (Unix ms) and 32 random bytes of salt
+ * @throws StartError if the options are invalid, such as an unknown family or an invalid authority
+ *   key
+ */
+export function firstGenesis(founder: Founder, options: GenesisOptions, unique: Pick<NetworkOptions, 'time' | 'salt'>): Genesis {
+  const { authority, carriesOn, leakAfter, membership } = options
+  const ruleParameters = carriesOn ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS
+  const recoveryRules = leakAfter === null ? { authority: authority === null ? founder.publicKey : fromHex(authority)! } : { leakAfter, minCommittee: 1 }
+  const checked = checkGenesis(
+    createGenesis({
+      name: NETWORK_NAME,
+      ...unique,
+      // The first block follows the genesis by one full interval. For a daily room to produce it at
+      // the next midnight, the genesis must be dated to the previous one.
+      time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
+      config: firstConfig(options),
+      ...ADMISSIONS[membership ?? 'open'](founder, ruleParameters.schemaVersion),
+      ...recoveryRules,
+      ...ruleParameters
+    })
+  )
+  if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)
+  return checked.value
+}
+
+/** @throws StartError if the family or mode is unknown, or its parameters are invalid */
+export function firstConfig({ family, blockIntervalMs }: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
+  const intervalOverride = blockIntervalMs === null ? {} : { blockIntervalMs }
+  if (family === null) return { ...playgroundConfig(), ...intervalOverride }
+  const module = familyModule(family.name)
+  const mode = family.mode === null ? 0 : (module?.modes.indexOf(family.mode) ?? -1)
+  if (module === null || mode < 0) {
+    const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
+    throw new StartError(`Unknown family or mode "${[family.name, family.mode].filter(Boolean).join(':')}". Choose one of: ${known}.`)
+  }
+  const familyConfig = configWith(module, mode, family.parameters)
+  const config = familyConfig.ok ? { ...playgroundConfig(familyConfig.value), ...intervalOverride } : null
+  const problem = familyConfig.ok ? checkConfig(config!) : familyConfig
+  if (config === null || problem !== null) throw new StartError(`The family settings are invalid: ${problem!.detail}.`)
+  return config
+}

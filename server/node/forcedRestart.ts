@@ -1,0 +1,65 @@
+/**
+ * `--re-anchor`: forces one restart once the room is paused, and reports whether the chain
+ * continues.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Status } from '../../src/bridge/views'
+import type { HostControls } from '../../src/node/runtime/classroom/classHost'
+import type { NodeStore } from '../../src/node/ports'
+import type { ServerNode } from './serverNode'
+
+/** How often the node's status is read. */
+const POLL_MS = 250
+/**
+ * The room counts as running once its final height has risen this many times. Fewer increases could
+ * be the node catching up.
+ */
+const RUNNING_STEPS = 3
+/** Long enough for peers to reconnect and for several proposers to miss their slots. */
+const SETTLE_MS = 60_000
+
+/**
+ * Lets a restored key vote again at heights where it may already have signed. Otherwise it stays
+ * silent there, and a recovery checkpoint alone would not restart the chain.
+ */
+export async function reopenClosedHeights(store: NodeStore): Promise<void> {
+  const [closedUpTo, stored] = [await store.closedUpTo(), await store.load()]
+  if (stored === null || closedUpTo <= stored.final.height) return
+  await store.reopenHeights()
+  console.error(
+    `Warning: --re-anchor lets this key vote again at heights ${stored.final.height + 1} to ${closedUpTo}. ` +
+      'If another node still has a vote that this key signed at those heights, the chain can fork and the key can be penalised for equivocation.'
+  )
+}
+
+/**
+ * Waits for the room to pause, then submits one recovery checkpoint. Rejects if `signal` aborts.
+ * @returns a description of the outcome for the operator
+ */
+export async function forceRestart(node: Pick<ServerNode, 'status'>, submit: HostControls['submit'], signal: AbortSignal): Promise<string> {
+  const poll = async (): Promise<Status> => {
+    await sleep(POLL_MS, null, { signal })
+    return node.status()
+  }
+  const start = node.status()
+  let status = start
+  let steps = 0
+  while (status.paused === null) {
+    const before = status.finalHeight
+    status = await poll()
+    if (status.finalHeight > before) steps++
+    const isIdle = status.at >= start.at + SETTLE_MS && status.stalledSince === null && status.quorum.present >= status.quorum.needed
+    // The flag must not stay armed, or it would force a restart during some later partition.
+    if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
+      return `The chain continues (final block ${status.finalHeight}), so no checkpoint was needed.`
+  }
+  const result = await submit({ kind: 'reanchor' })
+  if (!result.ok) return `The forced restart was rejected: ${result.message}`
+  const checkpoint = node.status()
+  do {
+    status = await poll()
+    if (status.finalHeight > checkpoint.finalHeight)
+      return `The forced restart succeeded: block ${status.finalHeight} is final, and the connected members are now the validators.`
+  } while (status.at < checkpoint.at + checkpoint.room.blockIntervalMs + SETTLE_MS)
+  return `The forced restart failed: no block after ${checkpoint.finalHeight} became final. Restart with --re-anchor again, or with --new-network for a new room.`
+}

@@ -1,0 +1,73 @@
+/**
+ * Submits the governance transactions that the operator requested with `--family` and `--invite`,
+ * and logs the results.
+ */
+import type { TransactionIntent } from '../../src/bridge/api'
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { firstConfig } from './firstGenesis'
+import type { ServerOptions } from '../cli/options'
+
+/** How often to check whether the node is ready to submit the operator's transactions. */
+const ELIGIBILITY_POLL_MS = 2000
+
+/** A transaction request with its log messages. The rejection message is followed by the reason. */
+interface OperatorRequest {
+  intent: TransactionIntent
+  acceptedMessage: string
+  rejectedMessage: string
+}
+
+export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): void {
+  const change = familyChange(node, options)
+  if (change !== null) submitWhenEligible(node, [change])
+  const guests = options.invited.map(({ publicKey, name }): OperatorRequest => {
+    return { intent: { kind: 'invite', publicKey, name }, acceptedMessage: `${name} is invited.`, rejectedMessage: `${name} is not invited` }
+  })
+  if (guests.length > 0) submitWhenEligible(node, guests)
+}
+
+/**
+ * @returns null if no family was requested, or the room already uses it with the requested settings
+ */
+function familyChange(node: NodeRuntime, options: ServerOptions): OperatorRequest | null {
+  const { family } = options
+  if (family === null) return null
+  const { family: currentFamily, mode, room } = node.status()
+  const isSameFamily = family.name === currentFamily
+  const currentParameters = isSameFamily ? (room.families.find(({ name }) => name === currentFamily)?.parameters ?? {}) : {}
+  const isSameInterval = options.blockIntervalMs === null || options.blockIntervalMs === room.blockIntervalMs
+  const isUnchanged =
+    isSameFamily && isSameInterval && (family.mode === null || family.mode === mode) && Object.entries(family.parameters).every(([name, value]) => currentParameters[name] === value)
+  if (isUnchanged) return null
+  const { slotMs } = firstConfig(options)
+  // Keep the current mode unless the operator named a mode or another family.
+  const targetMode = family.mode ?? (isSameFamily ? mode : null)
+  return {
+    intent: {
+      kind: 'configure',
+      family: family.name,
+      ...(targetMode === null ? {} : { mode: targetMode }),
+      blockIntervalMs: options.blockIntervalMs ?? room.blockIntervalMs,
+      slotMs,
+      parameters: { ...currentParameters, ...family.parameters }
+    },
+    acceptedMessage: `${isSameFamily ? `The rules of ${currentFamily} will change` : `The family will change to ${family.name}`}. The node status shows the height at which this takes effect.`,
+    rejectedMessage: 'The family change was rejected'
+  }
+}
+
+function submitWhenEligible(node: NodeRuntime, requests: readonly OperatorRequest[]): void {
+  const timer = setInterval(() => {
+    if (node.status().reasonCode !== 'eligible') return
+    clearInterval(timer)
+    void submitAll(node, requests).catch((error: unknown) => console.error(error))
+  }, ELIGIBILITY_POLL_MS)
+  timer.unref()
+}
+
+async function submitAll(node: NodeRuntime, requests: readonly OperatorRequest[]): Promise<void> {
+  for (const { intent, acceptedMessage, rejectedMessage } of requests) {
+    const result = await node.submit(intent)
+    console.log(result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message}`)
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * Opens the server's identity, network and node. On the first start, unless it joins another
+ * server, it creates a room with itself as the first validator.
+ */
+import { getRandomValues } from 'node:crypto'
+import { isIP } from 'node:net'
+import type { TransactionIntent } from '../../src/bridge/api'
+import { toHex } from '../../src/core/encoding/bytes'
+import { encode } from '../../src/core/encoding/codec'
+import { createSigner, publicKeyOf } from '../../src/core/crypto/ed25519'
+import { decodeGenesis } from '../../src/core/chain/genesis'
+import { Genesis } from '../../src/core/schema'
+import { networkIdOf } from '../../src/core/crypto/signing'
+import { loadChain } from '../../src/node/storage/storedChain'
+import { createSuspendSwitch } from '../../src/node/runtime/suspendNode'
+import type { Identity, Network, NodeStore } from '../../src/node/ports'
+import { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import type { RuntimeOptions } from '../../src/node/runtime/nodeRuntime'
+import { createNodeVerifier } from '../../src/node/runtime/signatureVerifier'
+import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
+import { systemClock } from '../../src/platform/systemClock'
+import { createRelayNetwork } from '../../src/platform/server/relayNode'
+import { createServerComputeThread } from '../threads/computeThread'
+import { firstGenesis } from './firstGenesis'
+import { reopenClosedHeights } from './forcedRestart'
+import { scheduleGovernance } from './governance'
+import { ensurePlots, openServerPlots } from '../threads/plotThread'
+import { freshServerIdentity, openServerKey } from './serverKey'
+import { StartError } from '../cli/options'
+import { checkRecovery, recoveryWarnings } from './recoveryOptions'
+import { findRoom } from './roomDiscovery'
+import type { ServerOptions } from '../cli/options'
+import type { OpenedNode, OpenOptions } from '../server'
+import { ignoredOptionsWarning } from '../cli/ignoredOptions'
+import { version } from '../version'
+import { recordToFile } from './recordingFile'
+
+/** Length of the random salt that makes each genesis unique. */
+const SALT_BYTES = 32
+
+/**
+ * @param wrapNetwork optionally wraps the node's network, for example to inject faults
+ * @throws StartError if the stored room is unreadable or differs from the one to join, or if the
+ *   recording file cannot be created
+ */
+export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwork: (network: Network) => Network = network => network): Promise<OpenedNode> {
+  const onInput = options.record === null ? undefined : recordToFile(options.record)
+  await openServerKey(store, options)
+  const identity = await store.identity(freshServerIdentity)
+  const chain = await loadChain(store, text => console.error(text))
+  const room = options.join === null ? null : await findRoom(options.join)
+  const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
+  const genesis = decodeGenesis(genesisBytes)
+  if (!genesis.ok) throw new StartError(`The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`)
+  const networkId = toHex(networkIdOf(genesis.value))
+  if (room !== null && room.networkId !== networkId)
+    throw new StartError(
+      `${options.dataDirectory} holds a different room from the one at ${options.join}. Add --new-network to set it aside, or choose another folder with --data.`
+    )
+  checkRecovery(genesis.value, options)
+  if (options.reanchor) await reopenClosedHeights(store)
+  const { network, listenPort } = await createRelayNetwork({
+    secretKey: identity.secretKey,
+    networkId,
+    listenPort: 0,
+    announce: announcedAddresses(options),
+    relays: room?.relays,
+    isLocalPort: options.isLocalPort
+  })
+  const fast = createNodeFastVerifier()
+  const runtime: RuntimeOptions = {
+    store,
+    network: wrapNetwork(network),
+    identity,
+    genesis: genesisBytes,
+    role: options.role,
+    anchorAfterMs: options.anchorAfterMs,
+    recovery: options.recovery,
+    renewsRules: options.carriesOn,
+    clock: systemClock,
+    ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
+    fastSign: nodeFastSign,
+    openPlots: onlyIfExisting => openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
+    version,
+    ...(onInput && { onInput })
+  }
+  const node = await NodeRuntime.open(runtime, chain)
+  const ignoredWarning = chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
+  if (ignoredWarning !== null) console.error(ignoredWarning)
+  for (const warning of recoveryWarnings(node.status().room, options)) console.error(warning)
+  scheduleGovernance(node, options)
+  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes)
+  const controls = {
+    signer: createSigner(identity.secretKey, nodeFastSign),
+    rest: createSuspendSwitch({ network, runtime: node }, systemClock),
+    submit: (intent: TransactionIntent) => node.submit(intent)
+  }
+  return { node, relayPort: listenPort, controls }
+}
+
+async function createAndStoreGenesis(store: NodeStore, identity: Identity, options: ServerOptions): Promise<Uint8Array> {
+  const founder = { publicKey: publicKeyOf(identity.secretKey), name: identity.name }
+  const bytes = encode(Genesis, firstGenesis(founder, options, { time: Date.now(), salt: getRandomValues(new Uint8Array(SALT_BYTES)) }))
+  await store.init(bytes)
+  return bytes
+}
+
+/**
+ * Returns the addresses of the front server that the node announces to peers, based on HOST. Tabs
+ * get theirs from /api/bootstrap instead, based on the address they used.
+ */
+function announcedAddresses({ host, port }: ServerOptions): string[] {
+  const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
+  const reachable = host === '0.0.0.0' || host === '::' ? ['ip4', '127.0.0.1'] : [kind, host]
+  return [`/${reachable.join('/')}/tcp/${port}/ws`]
+}

@@ -1,0 +1,32 @@
+/** Checks the recovery options against the room, and warns about those that weaken finality. */
+import type { RoomRules } from '../../src/bridge/views'
+import { recoveryModeOf } from '../../src/core/consensus/recoveryMode'
+import type { Genesis } from '../../src/core/schema'
+import { LEAVING_RULES } from '../../src/core/state/version'
+import { StartError } from '../cli/options'
+import type { ServerOptions } from '../cli/options'
+
+/** @throws StartError if `--recovery` is weaker than the genesis allows */
+export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {
+  const allowed = recoveryModeOf(genesis, LEAVING_RULES, recovery)
+  if (recovery === undefined || recovery === allowed) return
+  const cause = allowed === 'none' ? 'it has no authority' : 'only open rooms may use crash-safe recovery'
+  throw new StartError(`--recovery ${recovery} is weaker than this room allows: ${cause}. Use --recovery ${allowed}, or leave the option out.`)
+}
+
+export function recoveryWarnings(room: RoomRules, { anchorAfterMs, recovery }: Pick<ServerOptions, 'anchorAfterMs' | 'recovery'>): string[] {
+  const warnings: string[] = []
+  if (anchorAfterMs != null)
+    warnings.push(
+      `Warning: --anchor-after forces a restart after ${anchorAfterMs / 1000} s without a quorum. ` +
+        'If the missing validators are only cut off, this discards blocks that they have finalised.'
+    )
+  if (room.leakAfter !== null)
+    warnings.push(
+      `Warning: this room uses --leak ${room.leakAfter}. In a partition that lasts ${room.leakAfter} heights, a side with more than half of the weight finalises alone. ` +
+        'If even one member is on both sides, such as an honest one that changes sides, both sides can finalise conflicting blocks.'
+    )
+  if (recovery !== undefined && room.authority?.mine === false)
+    warnings.push("Warning: --recovery has no effect, because this server is not the room's authority.")
+  return warnings
+}

@@ -1,0 +1,127 @@
+/** Checks that a real single-validator server continues from a backup taken at any moment. */
+import '../../src/platform/server/polyfills'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { openNode } from './openNode'
+import { readOptions } from '../cli/options'
+import { openStore, startServer } from '../server'
+import { freshServerIdentity } from './serverKey'
+import { scratchFolder } from '../testing/released'
+import { exportOrImport } from '../cli/exportImport'
+
+const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
+const SLOW = { tags: 'slow', timeout: scaledTimeout(120_000) }
+
+let output = ''
+let folder = ''
+beforeEach(() => {
+  output = ''
+  folder = scratchFolder()
+  for (const level of ['log', 'error']) vi.spyOn(console, level).mockImplementation(text => (output += `${text}\n`))
+})
+afterEach(() => vi.restoreAllMocks())
+
+const options = (name, ...args) => ({ ...readOptions(['--data', join(folder, name), '--block-interval', '200', ...args], {}), port: 0 })
+const backUp = name => exportOrImport(options(name, '--export', join(folder, 'backup'), '--with-key'))
+const restore = (name, ...args) => exportOrImport(options(name, '--import', join(folder, 'backup'), ...args))
+
+async function serve(serverOptions, prepare = () => undefined) {
+  let node: NodeRuntime
+  const open = async (store, given) => {
+    prepare(store)
+    const opened = await openNode(store, given)
+    node = opened.node
+    return opened
+  }
+  const server = await startServer(serverOptions, open, join(folder, 'no page'))
+  let stopped
+  const stop = () => (stopped ??= server.stop())
+  onTestFinished(stop)
+  const finalises = (blocks: number) => expect.poll(() => node.status().finalHeight, POLL).toBeGreaterThanOrEqual(node.status().finalHeight + blocks)
+  return { node, stop, finalises, get: path => fetch(`http://127.0.0.1:${server.port}${path}`) }
+}
+
+/**
+ * Runs a server until a store write satisfies `isLast`, drops all later writes, and stops the
+ * server.
+ */
+async function stopAfter(isLast, act = async () => undefined) {
+  let isOver = false
+  const server = await serve(options('first'), store => {
+    for (const method of ['castVote', 'commit']) {
+      const write = store[method].bind(store)
+      store[method] = async (written, ...otherArgs) => {
+        if (isOver) return method === 'castVote' ? { ok: false, code: 'key-in-use', existing: null } : undefined
+        isOver = isLast(written)
+        return write(written, ...otherArgs)
+      }
+    }
+  })
+  await act(server)
+  await expect.poll(() => isOver, POLL).toBe(true)
+  await server.stop()
+}
+
+it.each(['propose', 'notarise', 'finalise'])('continues with the same block from a backup taken just after a %s record was stored', SLOW, async kind => {
+  let signed
+  await stopAfter(row => (signed = row).kind === kind && row.height === 3)
+  expect(await backUp('first')).not.toContain('--re-anchor')
+  expect(await restore('second')).not.toContain('--re-anchor')
+  const server = await serve(options('second'))
+  await server.finalises(3)
+  expect((await server.node.block(3)).value.hash).toBe(signed.hash)
+})
+
+it('continues from a backup taken before a block carries the newest checkpoint', SLOW, async () => {
+  await stopAfter(
+    batch => batch.final?.anchor !== undefined,
+    async ({ node, finalises }) => {
+      await finalises(2)
+      expect(await node.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
+    }
+  )
+  await backUp('first')
+  expect(await restore('second')).not.toContain('--re-anchor')
+  const store = await openStore(options('second'))
+  expect((await store.load()).final.anchor).toBeDefined()
+  await store.close()
+  await (await serve(options('second'))).finalises(3)
+})
+
+it('reports a pause while the restored key may not vote, and continues after --re-anchor', SLOW, async () => {
+  await stopAfter(batch => batch.final?.height === 2)
+  // Earlier releases exported only the height up to which the key had signed.
+  const store = await openStore(options('first'))
+  await store.replaceIdentity(await store.identity(freshServerIdentity), { height: 3, promises: 9 })
+  await store.close()
+  await backUp('first')
+  expect(await restore('second')).toMatch(/up to height 3 .* --re-anchor\. Stop every other copy/)
+
+  const silent = await serve(options('second'))
+  await expect.poll(() => output, POLL).toContain('The room is paused at final block 2.')
+  const health = await silent.get('/healthz')
+  expect([health.status, await health.json()]).toMatchObject([200, { ok: true, paused: true }])
+  expect(await (await silent.get('/metrics')).text()).toContain('quorumble_paused 1\n')
+  await silent.stop()
+
+  const forced = await serve(options('second', '--re-anchor'))
+  expect(output).toContain('vote again at heights 3 to 3')
+  await expect.poll(() => output, POLL).toContain('The chain continues')
+  expect(await (await forced.get('/healthz')).json()).toMatchObject({ paused: false })
+})
+
+it('rolls back to an old backup in the same folder only with --re-anchor, and then restarts normally', SLOW, async () => {
+  await stopAfter(batch => batch.final?.height === 2)
+  await backUp('first')
+  const later = await serve(options('first'))
+  await later.finalises(12)
+  await later.stop()
+  expect(await restore('first', '--new-network')).toContain('--re-anchor')
+  for (const args of [['--re-anchor'], []]) {
+    const server = await serve(options('first', ...args))
+    await server.finalises(2)
+    await server.stop()
+  }
+})

@@ -1,0 +1,91 @@
+/**
+ * Fetches the genesis and relays of a server's room from its address, as a page does from the
+ * server that delivered it.
+ */
+import { fromHex, toHex } from '../../src/core/encoding/bytes'
+import { decodeGenesis } from '../../src/core/chain/genesis'
+import { networkIdOf } from '../../src/core/crypto/signing'
+import { StartError } from '../cli/options'
+
+/** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
+const REQUEST_TIMEOUT_MS = 10_000
+/** How long to keep retrying while the server is starting, and the delay between attempts. */
+const STARTUP_TIMEOUT_MS = 30_000
+const RETRY_DELAY_MS = 500
+/** Maximum response length in characters. The page applies the same limit. */
+const MAX_RESPONSE_LENGTH = 1_000_000
+
+export interface Room {
+  /** The genesis hash in hex. */
+  networkId: string
+  genesis: Uint8Array
+  /** Multiaddrs of the server's relay. */
+  relays: string[]
+}
+
+/**
+ * @param address a server address, such as `http://192.168.0.7:8080`, or an invitation link to its
+ *   room
+ * @throws StartError if the server is unreachable, is not a Quorumble server, or no longer hosts
+ *   the room in the link
+ */
+export async function findRoom(address: string): Promise<Room> {
+  const url = parseServerAddress(address)
+  const answer = await fetchBootstrap(new URL('api/bootstrap', url))
+  const room = readRoom(answer)
+  if (room === null) throw new StartError(`${url.origin} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`)
+  const invitedRoomId = /^#\/room\/([0-9a-f]{64})/.exec(url.hash)?.[1]
+  if (invitedRoomId !== undefined && invitedRoomId !== room.networkId)
+    throw new StartError(`The server at ${url.origin} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`)
+  return room
+}
+
+/**
+ * Finds the room that several servers share. One response is enough, and the result lists the
+ * relays of all servers that responded.
+ * @throws StartError if no server responds, or the servers host different rooms
+ */
+export async function findSharedRoom(addresses: readonly string[]): Promise<Room> {
+  const answers = await Promise.allSettled(addresses.map(findRoom))
+  const rooms = answers.flatMap(answer => (answer.status === 'fulfilled' ? [answer.value] : []))
+  const [room] = rooms
+  if (room === undefined) throw (answers[0] as PromiseRejectedResult).reason
+  if (rooms.some(({ networkId }) => networkId !== room.networkId))
+    throw new StartError(`The servers at ${addresses.join(' and ')} host different rooms. List only servers of the same room.`)
+  return { ...room, relays: [...new Set(rooms.flatMap(({ relays }) => relays))] }
+}
+
+function parseServerAddress(given: string): URL {
+  // Strip the punctuation around an address that was copied from a sentence or an email.
+  const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
+  const withScheme = /^https?:\/\//i.test(text) ? text : `http://${text}`
+  if (!URL.canParse(withScheme)) throw new StartError(`"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`)
+  return new URL(withScheme)
+}
+
+async function fetchBootstrap(url: URL): Promise<string> {
+  const deadline = Date.now() + STARTUP_TIMEOUT_MS
+  for (;;) {
+    const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch((error: unknown) => {
+      const { cause, message } = error as Error
+      const reason = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
+      throw new StartError(`No server responds at ${url.origin} (${reason}). Start the server, or check the address.`)
+    })
+    if (response.status !== 503 || Date.now() > deadline) return response.text()
+    await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
+  }
+}
+
+function readRoom(text: string): Room | null {
+  if (text.length > MAX_RESPONSE_LENGTH) return null
+  let answer: { genesis?: unknown; relays?: unknown } | null
+  try {
+    answer = JSON.parse(text) as typeof answer
+  } catch {
+    return null
+  }
+  const bytes = typeof answer?.genesis === 'string' ? fromHex(answer.genesis) : null
+  const genesis = bytes === null ? null : decodeGenesis(bytes)
+  const relays = Array.isArray(answer?.relays) ? answer.relays.filter(relay => typeof relay === 'string') : []
+  return genesis?.ok === true && relays.length > 0 ? { networkId: toHex(networkIdOf(genesis.value)), genesis: bytes!, relays } : null
+}

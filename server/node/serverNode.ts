@@ -1,0 +1,49 @@
+/**
+ * The interface through which the server uses a node. `NodeRuntime` satisfies it, and tests
+ * substitute a fake.
+ */
+import type { Result } from '../../src/bridge/api'
+import type { BlockCheck } from '../../src/bridge/audit'
+import type { SpaceView } from '../../src/bridge/space'
+import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
+
+export interface ServerNode {
+  /** The genesis hash in lower-case hex. */
+  readonly networkId: string
+  readonly genesisBytes: Uint8Array
+  /**
+   * The Unix time in milliseconds of the last completed tick. A node that stops ticking is
+   * unhealthy even if its socket still responds.
+   */
+  readonly lastTickAt: number
+  /**
+   * Event counts since the start, keyed by camelCase name (votesCast, blocksProposed, …). /metrics
+   * exposes each of them.
+   */
+  readonly counters: Readonly<Record<string, number>>
+  status(): Status
+  mining(): MiningStatus
+  slices(): NodeSlices
+  /** Returns the status of the node's plots. */
+  space(command: null): Promise<Result<SpaceView>>
+  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  /**
+   * Returns the text of a proof file for the subject.
+   * @param queryPeers whether to ask peers for data that this node no longer has
+   */
+  prove(subject: string, queryPeers: boolean): Promise<Result<string>>
+  /**
+   * Returns the encoded `BlockWitness` of a final block, and the result of verifying the block with
+   * that witness alone.
+   */
+  witness(heightOrHash: number | string): Promise<Result<{ check: BlockCheck; bytes: Uint8Array }>>
+  /**
+   * Returns one page of a list.
+   * @param after the `next` cursor of the previous page, or null for the first page
+   */
+  list(name: ListName, after: string | null): Promise<Result<ListPage>>
+  /** Adds an encoded `Transaction` that was signed elsewhere to the mempool and broadcasts it. */
+  handIn(bytes: Uint8Array): Promise<Result<{ id: string }>>
+  /** Shuts the node down and closes its network and store. */
+  stop(): Promise<void>
+}

@@ -1,0 +1,164 @@
+/**
+ * Tests a real server whose node is mocked to report a pause. restore.test.ts and src/sim cover
+ * real pauses.
+ */
+import '../../src/platform/server/polyfills'
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '../../src/node/recovery/newRoomPolicy'
+import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms } from './dataDirectory'
+import { forceRestart } from './forcedRestart'
+import { mayReplaceRoom } from './newRoom'
+import { openNode } from './openNode'
+import { readOptions } from '../cli/options'
+import { PauseReporter } from '../cli/pauseReporter'
+import { startServer } from '../server'
+import { supervise } from './supervisor'
+import { fakeStatus } from '../testing/fakeNode'
+import { scratchFolder } from '../testing/released'
+
+const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
+const paused = { since: 0, missing: [{ publicKey: 'aa', name: 'Ada' }], newcomers: 1 }
+const own = { ...fakeStatus, room: { ...fakeStatus.room, authority: { publicKey: 'bb', name: 'Lighthouse', mine: true } } }
+
+let output = ''
+beforeEach(() => {
+  output = ''
+  for (const level of ['log', 'error']) vi.spyOn(console, level).mockImplementation(text => (output += `${text}\n`))
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.useRealTimers()
+})
+
+async function serve(data, ...args) {
+  const nodes = []
+  const open = async (store, options) => {
+    const opened = await openNode(store, options)
+    nodes.push(opened.node)
+    return opened
+  }
+  const server = await startServer({ ...readOptions(['--data', data, ...args], {}), port: 0 }, open, join(data, 'no page'))
+  let stopped
+  const stop = () => (stopped ??= server.stop())
+  onTestFinished(stop)
+  const pause = () => {
+    const status = nodes[0].status()
+    vi.spyOn(nodes[0], 'status').mockReturnValue({ ...status, paused })
+  }
+  return { ...server, stop, pause, get: path => fetch(`http://127.0.0.1:${server.port}${path}`) }
+}
+
+describe('an unattended server', () => {
+  it('starts a new room only for a newcomer, and only after two minutes', () => {
+    expect(shouldStartNewRoom(paused, NEW_ROOM_AFTER_MS)).toBe(true)
+    expect(shouldStartNewRoom(paused, NEW_ROOM_AFTER_MS - 1)).toBe(false)
+    expect(shouldStartNewRoom({ ...paused, newcomers: 0 }, NEW_ROOM_AFTER_MS)).toBe(false)
+    expect(shouldStartNewRoom(null, NEW_ROOM_AFTER_MS)).toBe(false)
+  })
+
+  it('replaces only its own room, and not an invited room or with --no-auto-new-room', () => {
+    const options = (...args) => readOptions(args, {})
+    expect(mayReplaceRoom(own, options())).toBe(true)
+    expect(mayReplaceRoom(own, options('--no-auto-new-room'))).toBe(false)
+    expect(mayReplaceRoom(own, readOptions([], { QUORUMBLE_AUTO_NEW_ROOM: '0' }))).toBe(false)
+    expect(mayReplaceRoom(own, options('--join', 'http://127.0.0.1:1'))).toBe(false)
+    expect(mayReplaceRoom(fakeStatus, options())).toBe(false)
+    expect(mayReplaceRoom({ ...own, room: { ...own.room, membership: 'invited' } }, options())).toBe(false)
+  })
+
+  it('waits for the class to end before replacing the room', () => {
+    vi.useFakeTimers()
+    const host = { isClassRunning: vi.fn(() => true), replaceRoom: vi.fn() }
+    const end = supervise({ node: { status: () => ({ ...own, paused, at: NEW_ROOM_AFTER_MS }) } }, readOptions([], {}), host)
+    vi.advanceTimersByTime(5000)
+    expect(host.replaceRoom).not.toHaveBeenCalled()
+    host.isClassRunning.mockReturnValue(false)
+    vi.advanceTimersToNextTimer()
+    expect(host.replaceRoom).toHaveBeenCalledOnce()
+    end()
+  })
+
+  it.each([
+    ['midnight:vrf', 'stake'],
+    ['vision,backups=3', 'open'],
+    ['spacetime', 'space'],
+    ['chaos', 'open']
+  ])('keeps the rules of a %s room (%s) that its flags no longer name, and can reopen the old room', { tags: 'slow' }, async (family, membership) => {
+    const data = scratchFolder()
+    await (await serve(data, '--family', family, '--membership', membership, '--block-interval', '700')).stop()
+    const server = await serve(data)
+    const status = async () => (await server.get('/api/status')).json()
+    const rules = ({ family, mode, room }) => [family, mode, room.membership, room.blockIntervalMs, room.families, room.authority.mine]
+    const before = await status()
+    server.pause()
+    await expect.poll(async () => (await status()).networkId ?? before.networkId, POLL).not.toBe(before.networkId)
+    expect(rules(await status())).toEqual(rules(before))
+    await server.stop()
+
+    const [, name] = /--reopen (node-until-\S+-auto)\./.exec(output)
+    await expect(serve(data, '--reopen', '../elsewhere')).rejects.toThrow(`Give --reopen one of: ${name}.`)
+    expect((await serve(data, '--reopen', name)).networkId).toBe(before.networkId)
+    expect(readdirSync(data).filter(each => each.startsWith('node-until-'))).toHaveLength(1)
+  })
+
+  it("deletes the smallest rooms that it set aside beyond the limit, never the newest or the operator's", async () => {
+    const data = scratchFolder()
+    const sizes = [900, 5, ...Array(MAX_AUTOMATIC_ROOMS - 2).fill(50), 1]
+    const rooms = [['node-until-000', 0], ...sizes.map((bytes, i) => [`node-until-${100 + i}-auto`, bytes])]
+    for (const [name, bytes] of rooms) {
+      mkdirSync(join(data, name))
+      writeFileSync(join(data, name, 'log'), new Uint8Array(bytes))
+    }
+    expect(await pruneAutomaticRooms(data)).toEqual(['node-until-101-auto'])
+    expect(existsSync(join(data, 'node-until-101-auto'))).toBe(false)
+    expect(readdirSync(data)).toHaveLength(MAX_AUTOMATIC_ROOMS + 1)
+  })
+})
+
+describe('operator messages', () => {
+  it('reports a pause and its end once each, with both choices and without control characters', () => {
+    const reporter = new PauseReporter(() => true)
+    const status = { ...own, paused: { ...paused, missing: [{ name: 'A\u001b[2J\u202e\u009b\nda' }, { name: 'Zoë' }] } }
+    expect(reporter.update(own)).toBeNull()
+    expect(reporter.update(status)).toMatch(/paused at final block 10\. Missing validators: A\[2Jda, Zoë\..*--re-anchor.*would be lost.*--new-network/s)
+    expect(reporter.update(status)).toBeNull()
+    expect(reporter.update(own)).toBeNull()
+    expect(reporter.update({ ...own, finalHeight: 11 })).toBe('The room has resumed: block 11 is final.')
+    expect(reporter.update({ ...own, finalHeight: 12 })).toBeNull()
+  })
+
+  it('does not report a forced restart as a success while no further block is final', async () => {
+    let at = 0
+    const node = { status: () => ({ ...own, paused, at: (at += 40_000) }) }
+    expect(await forceRestart(node, async () => ({ ok: true }), new AbortController().signal)).toContain('The forced restart failed')
+  })
+
+  it('disarms --re-anchor in a room that is running', async () => {
+    let finalHeight = 0
+    const submit = vi.fn()
+    expect(await forceRestart({ status: () => ({ ...own, finalHeight: finalHeight++ }) }, submit, new AbortController().signal)).toContain('no checkpoint')
+    expect(submit).not.toHaveBeenCalled()
+  })
+})
+
+describe('recovery options', () => {
+  it('are passed to the node, and rejected if the stored room forbids them', async () => {
+    const data = scratchFolder()
+    const server = await serve(data, '--membership', 'invited', '--recovery', 'none')
+    expect((await (await server.get('/api/status')).json()).room.recovery).toBe('none')
+    expect(output).not.toContain('Warning')
+    await server.stop()
+    await expect(serve(data, '--recovery', 'crash-safe')).rejects.toThrow(/weaker than this room allows.*--recovery proven/)
+  })
+
+  it.each([
+    ['--anchor-after', /Warning: --anchor-after .* 40 s .* discards blocks/],
+    ['--leak', /Warning: .*40 heights.*even one member is on both sides/]
+  ])('%s prints a warning', async (flag, warning) => {
+    await serve(scratchFolder(), flag, '40')
+    expect(output).toMatch(warning)
+  })
+})

@@ -1,0 +1,39 @@
+/**
+ * Watches one room for the operator: reports pauses, runs `--re-anchor` and asks for a new room.
+ */
+import type { HostControls } from '../../src/node/runtime/classroom/classHost'
+import type { Status } from '../../src/bridge/views'
+import { shouldStartNewRoom } from '../../src/node/recovery/newRoomPolicy'
+import { forceRestart } from './forcedRestart'
+import { mayReplaceRoom } from './newRoom'
+import type { ServerOptions } from '../cli/options'
+import { PauseReporter } from '../cli/pauseReporter'
+import type { ServerNode } from './serverNode'
+
+/** How often the room's status is read. */
+const WATCH_MS = 1000
+
+interface Host {
+  isClassRunning(): boolean
+  replaceRoom(status: Status): void
+}
+
+/** @returns a function that ends the supervision */
+export function supervise({ node, controls }: { node: ServerNode; controls?: HostControls }, options: ServerOptions, host: Host): () => void {
+  const ended = new AbortController()
+  if (options.reanchor && controls !== undefined)
+    forceRestart(node, intent => controls.submit(intent), ended.signal).then(console.log, (error: unknown) => {
+      if (!ended.signal.aborted) console.error(error)
+    })
+  const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
+  const timer = setInterval(() => {
+    const status = node.status()
+    const report = reporter.update(status)
+    if (report !== null) console.log(report)
+    if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning()) host.replaceRoom(status)
+  }, WATCH_MS)
+  return () => {
+    clearInterval(timer)
+    ended.abort()
+  }
+}

@@ -1,0 +1,159 @@
+/** Starts and stops the parts of the server in the correct order. */
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { Status } from '../src/bridge/views'
+import { openLevelStore } from '../src/platform/server/levelStore'
+import { watermarksInFolder } from '../src/platform/server/watermarkFiles'
+import type { RelayNodeInit } from '../src/platform/server/relayNode'
+import type { HostControls } from '../src/node/runtime/classroom/classHost'
+import { watermarkFileName } from '../src/node/storage/watermarkFileName'
+import { StoreError } from '../src/node/ports'
+import type { NodeStore } from '../src/node/ports'
+import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, storeDirectory } from './node/dataDirectory'
+import { ClassFile } from './classroom/classFile'
+import { ClassService } from './classroom/classService'
+import { FrontServer } from './http/frontServer'
+import { createHttpApi } from './http/httpApi'
+import { createMetrics } from './http/metrics'
+import { nextRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
+import type { ServerNode } from './node/serverNode'
+import { StartError } from './cli/options'
+import type { ServerOptions } from './cli/options'
+import { RelayGate } from './http/relayGate'
+import { loadStaticFiles } from './http/staticFiles'
+import { supervise } from './node/supervisor'
+import { loadOrCreateTeacherSecret } from './classroom/teacherSecret'
+import { pageUrls } from './cli/terminal'
+
+/**
+ * The folder of the built page. The relative path must also hold in the bundled program, so this
+ * file has to stay one level below the package root.
+ */
+export const DIST = fileURLToPath(new URL('../dist', import.meta.url))
+
+/** A running node and the loopback port of its WebSocket listener. */
+export interface OpenedNode {
+  node: ServerNode
+  relayPort: number
+  /** Lets a class control the node. If omitted, the node cannot host a class. */
+  controls?: HostControls
+}
+
+export type OpenOptions = ServerOptions & Pick<RelayNodeInit, 'isLocalPort'>
+
+/** Starts a node on this store. The node closes the store when it stops. */
+export type OpenNode = (store: NodeStore, options: OpenOptions) => Promise<OpenedNode>
+
+export interface RunningServer {
+  port: number
+  networkId: string
+  /** If false, only the API works, and other paths explain how to build the page. */
+  pageIsBuilt: boolean
+  /** The secret in the teacher's URL. */
+  secret: string
+  /** Stops the node and then closes the port. */
+  stop(): Promise<void>
+}
+
+/**
+ * Binds the port first, so that a second server started by mistake fails before it touches any
+ * data. It then opens the store and the node. The API returns 503 until the node is running.
+ * @throws StartError if the port, the store or the node cannot be opened
+ */
+export async function startServer(options: ServerOptions, openNode: OpenNode, dist: string = DIST): Promise<RunningServer> {
+  let opened: OpenedNode | null = null
+  const node = (): ServerNode | null => opened?.node ?? null
+  const gate = new RelayGate(() => opened?.relayPort ?? null)
+  const openBehindGate: OpenNode = (store, roomOptions) => openNode(store, { ...roomOptions, isLocalPort: port => gate.isLocalPort(port) })
+  const files = await loadStaticFiles(dist)
+  const metrics = createMetrics(node, () => gate.size)
+  let secret: string | null = null
+  let endSupervision: (() => void) | null = null
+  /** The latest change of room, which a stop must wait for. Never rejects. */
+  let changing: Promise<void> = Promise.resolve()
+  const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
+    opened = room
+    endSupervision = supervise(room, roomOptions, { isClassRunning: () => classroom.isRunning(room.node), replaceRoom })
+  }
+  const closeRoom = async (): Promise<void> => {
+    const previous = opened
+    opened = null
+    endSupervision?.()
+    await previous?.node.stop()
+  }
+  /** Sets the room aside, with its keys, and opens another one. */
+  const changeRoom = (roomOptions: ServerOptions, afterClosing?: () => Promise<void>): Promise<void> => {
+    const change = changing.then(async () => {
+      await closeRoom()
+      await afterClosing?.()
+      serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openBehindGate), roomOptions)
+    })
+    changing = change.catch(() => undefined)
+    return change
+  }
+  const replaceRoom = (status: Status): void => {
+    changeRoom(sameRulesOptions(options, status), () => retireRoom(options, status)).catch((error: unknown) => {
+      // Without a node /healthz answers 503, so a supervisor can restart the server.
+      console.error(`The new room could not be started: ${(error as Error).message} Fix the cause and restart the server.`)
+    })
+  }
+  const address = (): string => pageUrls(options.host, port)[0]!.replace(/^http:\/\/|\/$/g, '')
+  const classroom = new ClassService({
+    node,
+    controls: () => opened?.controls ?? null,
+    secret: () => secret,
+    address,
+    now: () => Date.now(),
+    next: () => changeRoom(nextRoomOptions(options)),
+    file: new ClassFile(options.dataDirectory)
+  })
+  const front = new FrontServer({ files, gate, handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom }) })
+  const port = await front.listen(options.host, options.port)
+  let started: OpenedNode
+  try {
+    started = await openNodeOrCloseStore(await openStore(options), options, openBehindGate)
+    secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
+      await started.node.stop()
+      throw error
+    })
+    // The API answers 503 until this point, so no request is checked against a missing secret.
+    serve(started, options)
+  } catch (error) {
+    await front.close()
+    throw error
+  }
+  return {
+    port,
+    networkId: started.node.networkId,
+    pageIsBuilt: files.size > 0,
+    secret,
+    stop: async () => {
+      classroom.end()
+      await changing
+      await closeRoom()
+      await front.close()
+    }
+  }
+}
+
+/** Closes the store if the node fails to start, so that the next attempt can open it. */
+async function openNodeOrCloseStore(store: NodeStore, options: ServerOptions, openNode: OpenNode): Promise<OpenedNode> {
+  try {
+    return await openNode(store, options)
+  } catch (error) {
+    await store.close()
+    throw error
+  }
+}
+
+export async function openStore(options: ServerOptions): Promise<NodeStore> {
+  if (options.newNetwork) await setRoomAside(options.dataDirectory, new Date())
+  else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
+  const directory = storeDirectory(options.dataDirectory)
+  try {
+    return await openLevelStore(directory, watermarksInFolder(join(options.dataDirectory, WATERMARKS_FOLDER), watermarkFileName))
+  } catch (error) {
+    if (error instanceof StoreError) throw new StartError(error.message)
+    throw error
+  }
+}

@@ -1,0 +1,13 @@
+/** Creates the worker thread to which the server offloads signature verification. */
+import { availableParallelism } from 'node:os'
+import { createComputeThread } from '../../src/core/crypto/computeThread'
+import type { ComputeThread } from '../../src/core/crypto/computeThread'
+import { workerThreadStarter } from '../../src/platform/server/workerThread'
+
+/**
+ * @returns null on a single-core machine, where a second thread would only compete with the main
+ *   one
+ */
+export function createServerComputeThread(): ComputeThread | null {
+  return availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), false)
+}

@@ -1,0 +1,15 @@
+/** Runs in the server's plot thread and exposes a `PlotService` that stores plots on disk. */
+import { join } from 'node:path'
+import { workerData } from 'node:worker_threads'
+import { expose } from 'comlink'
+import { plotFolderName } from '../../src/node/plots/plotStorage'
+import { PlotService } from '../../src/node/runtime/plots/plotService'
+import { yieldToEventLoop } from '../../src/platform/yieldToEventLoop'
+import { openPlotFolder } from '../../src/platform/server/plotFolder'
+import { startPlotThread } from './plotThread'
+import type { PlotThreadData } from './plotThread'
+
+const { folder, port } = workerData as PlotThreadData
+const folderOf = (owner: Uint8Array) => openPlotFolder(join(folder, plotFolderName(owner)))
+const none = async () => null
+expose(new PlotService({ folderOf, yieldToEventLoop, now: () => performance.now(), spawnHelper: () => startPlotThread(folder), gpuGenerator: none, gpuScanner: none }), port)

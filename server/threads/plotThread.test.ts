@@ -1,0 +1,65 @@
+import { mkdtemp, rm, truncate } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { plotSeedAt } from '../../src/agent/plotting'
+import { plotRoot } from '../../src/core/families/spacetime/plot'
+import { toHex } from '../../src/core/encoding/bytes'
+import { plotFolderName } from '../../src/node/plots/plotStorage'
+import { ensurePlots, openServerPlots } from './plotThread'
+import { PAGE_FUNCTION } from '../../src/core/plots/leafFunctions'
+
+const owner = new Uint8Array(32).fill(7)
+const LEAVES = 1 << 13
+let folder
+beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), 'quorumble-plots-'))))
+afterAll(() => rm(folder, { recursive: true }))
+
+const waitUntilComplete = async thread => {
+  for (;;) {
+    const [plot] = await thread.plots()
+    if (plot.state === 'whole') return plot
+    await new Promise(resolve => setTimeout(resolve, 20))
+  }
+}
+
+it('serves a plot from a worker thread, and recovers it after a restart with a truncated file', async () => {
+  expect(await openServerPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
+  const first = await openServerPlots(folder, owner, false)
+  expect(await first.thread.open(owner)).toBe('disk')
+  await first.thread.make(plotSeedAt(1), LEAVES)
+  const { name, root, bytes } = await waitUntilComplete(first.thread)
+  expect(root).toBe(toHex(plotRoot(owner, plotSeedAt(1), LEAVES, PAGE_FUNCTION)))
+  const challenge = new Uint8Array(32).fill(1)
+  const [answer] = await first.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])
+  first.end()
+  await truncate(join(folder, plotFolderName(owner), name), bytes - 1000)
+  const second = await openServerPlots(folder, owner, true)
+  await second.thread.open(owner)
+  expect(await second.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])).toEqual([answer])
+  await second.thread.check(name)
+  expect(await second.thread.plots()).toMatchObject([{ name, root, mended: expect.any(Number), trouble: null }])
+  second.end()
+}, 60_000)
+
+it('creates only the requested plots that do not exist yet', async () => {
+  const MIB = 1 << 20
+  const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  const commandsFor = async (bytes, plots, countedBytes = null) => {
+    const commands = []
+    const space = async command => (command !== null && commands.push(command), { ok: true, value: { plots, sizes: [MIB, 2 * MIB], countedBytes } })
+    await ensurePlots({ space }, bytes)
+    return commands
+  }
+  const plot = (mib, state) => ({ name: 'a', state, leaves: (mib * MIB) / 32 })
+  expect(await commandsFor(MIB, [])).toEqual([{ kind: 'make', bytes: MIB }])
+  expect(await commandsFor(MIB, [plot(1, 'whole')])).toEqual([])
+  expect(await commandsFor(MIB, [plot(1, 'waiting')])).toEqual([{ kind: 'resume', plot: 'a' }])
+  // A size above the largest plot is split into several plots, and only the missing ones are
+  // created.
+  expect(await commandsFor(6 * MIB, [plot(2, 'whole'), plot(1, 'whole')], 6 * MIB)).toEqual([{ kind: 'make', bytes: 4 * MIB }])
+  expect(errorLog).not.toHaveBeenCalled()
+  await commandsFor(6 * MIB, [], 2 * MIB)
+  expect(errorLog.mock.calls).toEqual([[expect.stringMatching(/^This room counts only 2 MiB per agent .*leavesPerOwner=24576$/)]])
+  errorLog.mockRestore()
+})

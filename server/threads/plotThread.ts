@@ -1,0 +1,72 @@
+/** Starts the worker thread that creates and reads a server's plots. */
+import { stat } from 'node:fs/promises'
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import { MessageChannel, Worker } from 'node:worker_threads'
+import type { MessagePort } from 'node:worker_threads'
+import { wrap } from 'comlink'
+import type { Endpoint } from 'comlink'
+import type { SpaceCommand } from '../../src/bridge/space'
+import { HASH_BYTES } from '../../src/core/crypto/hash'
+import { LARGEST_PLOT_BYTES, PLOT_BYTES } from '../../src/core/limits'
+import { PAGE_LEAVES } from '../../src/core/plots/leafFunctions'
+import { plotFolderName } from '../../src/node/plots/plotStorage'
+import { leavesFor } from '../../src/node/runtime/plots/plotService'
+import type { PlotThread } from '../../src/node/runtime/plots/plotService'
+import type { NodeRuntime, OpenedPlots } from '../../src/node/runtime/nodeRuntime'
+
+/** The `workerData` of the plot thread. */
+export interface PlotThreadData {
+  folder: string
+  port: MessagePort
+}
+
+/**
+ * @param folder the server's data folder
+ * @param onlyIfExisting return null unless this agent already has a plot folder there
+ */
+export async function openServerPlots(folder: string, owner: Uint8Array, onlyIfExisting: boolean): Promise<OpenedPlots | null> {
+  if (onlyIfExisting && !(await stat(join(folder, plotFolderName(owner))).catch(() => null))) return null
+  return { cores: availableParallelism(), maxPlotBytes: LARGEST_PLOT_BYTES, ...startPlotThread(folder) }
+}
+
+export function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
+  const { port1, port2 } = new MessageChannel()
+  const data: PlotThreadData = { folder, port: port2 }
+  const worker = new Worker(new URL('./plotEntry.mjs', import.meta.url), { workerData: data, transferList: [port2] })
+  // The plot thread alone must not keep the process alive.
+  worker.unref()
+  port1.unref()
+  // Adapt Node's MessagePort to the browser-style interface that Comlink expects.
+  const endpoint: Endpoint = {
+    postMessage: message => port1.postMessage(message),
+    addEventListener: (_type, listener) => port1.on('message', (data: unknown) => (listener as unknown as (event: { data: unknown }) => void)({ data })),
+    removeEventListener: () => undefined
+  }
+  return { thread: wrap<PlotThread>(endpoint), end: () => void worker.terminate() }
+}
+
+/**
+ * Creates the plots that `--plot` asks for. Existing plots of the right size are reused, and
+ * unfinished ones are resumed.
+ * @param bytes the total size, which is split into several plots if it exceeds the largest plot
+ *   size
+ */
+export async function ensurePlots(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
+  const found = await node.space(null)
+  if (!found.ok) return console.error(`The plot could not be created. ${found.message}`)
+  const { plots, sizes, countedBytes } = found.value
+  const size = Math.min(bytes, sizes.at(-1) ?? bytes)
+  const sameSize = plots.filter(({ leaves }) => leaves === leavesFor(size))
+  const missingCount = Math.floor(bytes / size) - sameSize.length
+  const commands: SpaceCommand[] = sameSize.flatMap(({ state, name }) => (state === 'waiting' ? [{ kind: 'resume', plot: name }] : []))
+  if (missingCount > 0) commands.push({ kind: 'make', bytes: missingCount * size })
+  for (const command of commands) {
+    const result = await node.space(command)
+    if (!result.ok) console.error(`The plot could not be created. ${result.message}`)
+  }
+  if (countedBytes !== null && bytes > countedBytes)
+    console.error(
+      `This room counts only ${countedBytes / PLOT_BYTES.min} MiB per agent when it selects proposers. The room's operator can raise the limit with --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
+    )
+}

@@ -1,0 +1,20 @@
+/** Runs agent scripts outside the browser, in a sandbox on a worker thread. */
+import { Worker } from 'node:worker_threads'
+import type { ScriptRunner } from '../../src/node/ports'
+import { ScriptHost } from '../../src/platform/sandbox/scriptHost'
+import type { SandboxWorker } from '../../src/platform/sandbox/scriptHost'
+import type { SandboxMessage } from '../../src/platform/sandbox/serve'
+import { systemClock } from '../../src/platform/systemClock'
+
+function spawn(): SandboxWorker {
+  const worker = new Worker(new URL('./agentEntry.mjs', import.meta.url))
+  worker.unref()
+  return {
+    post: job => worker.postMessage(job),
+    onNote: handler => void worker.on('message', (note: SandboxMessage) => handler(note)),
+    onError: handler => void worker.once('error', error => handler(error.message)),
+    terminate: () => void worker.terminate()
+  }
+}
+
+export const openScripts = (): ScriptRunner => new ScriptHost(spawn, systemClock)

@@ -1,0 +1,391 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { PRESETS, type ExampleName, type PresetName } from '../../../agent/config/presets'
+  import type { AgentProgram } from '../../../agent/config/config'
+  import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
+  import type { DryRunRow } from '../../../bridge/views'
+  import { agentText } from '../../i18n/agent'
+  import { copyText } from '../../ui/clipboard'
+  import { useApp } from '../../shell/appContext'
+  import { pickedFiles } from '../../ui/pickedFiles'
+  import { packAgent } from './agentLink'
+  import type { Route } from '../../shell/routes'
+  import { saveFile } from '../../ui/saveFile'
+  import type { RememberedProgram } from '../../session/node/agentPrograms'
+  import { browserStorage } from '../../session/browserStorage'
+  import { Workbench, type EditorProblem } from './agentWorkbench.svelte'
+  import { t } from '../../i18n'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import SocialActivity from './SocialActivity.svelte'
+  import AgentActivity from './AgentActivity.svelte'
+  import ProposalAttempts from './ProposalAttempts.svelte'
+  import CodeEditor from './editor/CodeEditor.svelte'
+  import ConfigForm from './editor/ConfigForm.svelte'
+  import DryRunTable from './DryRunTable.svelte'
+  import AgentTips from './AgentTips.svelte'
+  import PresetCards from './PresetCards.svelte'
+  import PresetTable from './PresetTable.svelte'
+  import ScriptPane from './editor/ScriptPane.svelte'
+  import SharedAgent from './SharedAgent.svelte'
+
+  /**
+   * The Agent screen. The user edits one draft as a form, as TOML or as a script, tests it on past
+   * blocks, and runs it without restarting the node.
+   */
+  let { route }: { route: Extract<Route, { screen: 'agent' }> } = $props()
+  const { session, announcer, router } = useApp()
+  const text = agentText.editor
+
+  /**
+   * The largest file that can be imported. A larger one cannot be an agent's configuration or
+   * script.
+   */
+  const MAX_FILE_BYTES = 100_000
+
+  const workbench = new Workbench(browserStorage())
+  $effect(workbench.follow)
+  let files = $state.raw<ReadonlyMap<PresetName, string>>(new Map())
+  let hasLoadFailed = $state(false)
+  let view = $state<'form' | 'toml' | 'script'>('form')
+  let goTo = $state.raw<{ line: number } | null>(null)
+  let syntaxProblems = $state.raw<readonly EditorProblem[]>([])
+  let failure = $state('')
+  let busy = $state(false)
+  let dryRunRows = $state.raw<readonly DryRunRow[] | null>(null)
+  /**
+   * The program that the last "Run it" replaced, for undo. A null `program` means the default
+   * agent.
+   */
+  let replaced = $state.raw<{ program: RememberedProgram | null } | null>(null)
+  let lastRunProgram = $state.raw<RememberedProgram | null>(null)
+
+  const preset = $derived(workbench.matchingPreset(files))
+  const scriptProblems = $derived(workbench.draft.scripted ? syntaxProblems : [])
+  const problemCount = $derived(workbench.problems.length + scriptProblems.length)
+  const isValid = $derived(workbench.isValid && scriptProblems.length === 0)
+  const agentId = $derived(session.live ? (session.node.status?.agentId ?? null) : null)
+  const currentProgram = $derived(lastRunProgram ?? (agentId === null ? null : (session.tab.agent.programs?.get(agentId) ?? null)))
+  const isAlreadyRunning = $derived(currentProgram !== null && session.live && currentProgram.toml === workbench.draft.toml && currentProgram.script === workbench.program.script)
+  const starting = $derived(session.tab.phase === 'starting')
+
+  const fetchText = async (file: string): Promise<string> => {
+    const response = await fetch(new URL(`agents/${file}`, document.baseURI))
+    if (!response.ok) throw new Error(`Could not load ${file} (HTTP ${response.status}).`)
+    return response.text()
+  }
+
+  async function loadPresets() {
+    hasLoadFailed = false
+    try {
+      files = new Map(await Promise.all(PRESETS.map(async name => [name, await fetchText(`${name}.toml`)] as const)))
+      // Start a new user with the basic preset, so that one tap runs an agent.
+      if (!workbench.resumed && workbench.draft.toml === '') workbench.change({ toml: files.get('basic')! }, 'preset')
+    } catch {
+      hasLoadFailed = true
+    }
+  }
+  onMount(() => void loadPresets())
+
+  function choosePreset(name: PresetName) {
+    workbench.change({ toml: files.get(name) ?? workbench.draft.toml, scripted: false }, `preset ${name}`)
+  }
+
+  async function loadExample(name: ExampleName) {
+    try {
+      workbench.change({ script: await fetchText(`${name}.js`), scripted: true }, `example ${name}`)
+    } catch {
+      hasLoadFailed = true
+    }
+  }
+
+  async function run() {
+    failure = ''
+    busy = true
+    try {
+      // A light node cannot propose blocks, so running an agent requires a full node.
+      if (session.tab.role === 'light') await session.tab.changeRole('full')
+      if (!session.live) await session.tab.join(null, workbench.config.name)
+      if (!session.live) return
+      const { program } = workbench
+      const before = currentProgram
+      const result = await session.tab.agent.run(program)
+      if (!result.ok) {
+        failure = result.message
+        return
+      }
+      replaced = { program: before }
+      lastRunProgram = program
+      announcer.announceNow(agentText.ran(result.value.fromHeight))
+    } finally {
+      busy = false
+    }
+  }
+
+  async function undoRun() {
+    const before = replaced
+    if (before === null) return
+    const result = await session.tab.agent.run(before.program)
+    if (!result.ok) {
+      failure = result.message
+      return
+    }
+    replaced = null
+    lastRunProgram = before.program
+    announcer.announceNow(agentText.undone)
+  }
+
+  async function stopScript() {
+    const { toml, peers } = currentProgram ?? workbench.program
+    const program = { toml, peers, script: null }
+    const result = await session.tab.agent.run(program)
+    if (result.ok) lastRunProgram = program
+    else failure = result.message
+  }
+
+  async function dryRun() {
+    failure = ''
+    busy = true
+    try {
+      const result = await session.tab.ask(api => api.dryRun(workbench.program))
+      if (result.ok) dryRunRows = result.value
+      else failure = result.message
+    } finally {
+      busy = false
+    }
+  }
+
+  function goToLine(where: 'toml' | 'script', line: number | null) {
+    view = where
+    if (line !== null) goTo = { line }
+  }
+
+  async function share() {
+    const link = packAgent(workbench.program).then(packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`)
+    announcer.announceNow((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
+  }
+
+  function exportFiles() {
+    saveFile('agent.toml', workbench.draft.toml, 'application/toml')
+    if (workbench.draft.scripted) saveFile('agent.js', workbench.draft.script, 'text/javascript')
+  }
+
+  async function importFiles(files: readonly File[]) {
+    failure = ''
+    for (const file of files) {
+      // Accept names such as agent.toml.txt, because Windows adds ".txt" and then hides it.
+      const kind = /\.(toml|js)(?:\.txt)?$/i.exec(file.name)?.[1]!.toLowerCase()
+      const isScript = kind === 'js'
+      const content = kind === undefined || file.size > MAX_FILE_BYTES ? null : decodeTextFile(await file.arrayBuffer())
+      if (kind === undefined) failure = text.noFile(file.name)
+      else if (file.size > MAX_FILE_BYTES) failure = text.tooLong(file.name)
+      else if (content === null) failure = notUnicodeMessage(file.name)
+      else {
+        workbench.change(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
+        view = isScript ? 'script' : 'toml'
+        announcer.announceNow(text.imported(file.name))
+      }
+    }
+  }
+
+  function openSharedAgent({ toml, script }: AgentProgram) {
+    workbench.change(script === null ? { toml, scripted: false } : { toml, script, scripted: true }, 'shared')
+    view = script === null ? 'form' : 'script'
+    router.go('#/agent')
+  }
+</script>
+
+<div class="stack far">
+  <header>
+    <h1 tabindex="-1">{agentText.heading}</h1>
+    <p class="muted lead">{agentText.lead}</p>
+  </header>
+
+  {#if route.shared !== null}
+    <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
+  {:else}
+    <PresetCards chosen={preset} onchoose={choosePreset} />
+    <PresetTable />
+    {#if hasLoadFailed}<p role="alert">{agentText.presetFailed} <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button></p>{/if}
+
+    <div class="grid stack far">
+      <section class="card stack far" aria-label={text.label}>
+        <div class="flow apart">
+          <SegmentedControl
+            label={text.label}
+            options={[
+              ['form', text.form],
+              ['toml', text.toml],
+              ['script', text.script]
+            ]}
+            bind:value={view}
+          />
+          <div class="tools">
+            <button class="button plain" type="button" disabled={workbench.undoStack.length === 0} onclick={() => workbench.undo()}>{text.undo}</button>
+            <label class="button plain"
+              >{text.import}<input
+                class="visually-hidden"
+                type="file"
+                accept=".toml,.js,.txt"
+                multiple
+                onchange={event => importFiles(pickedFiles(event.currentTarget))}
+              /></label
+            >
+            <button class="button plain" type="button" onclick={exportFiles}>{text.export}</button>
+            <button class="button plain" type="button" onclick={share}>{text.share}</button>
+          </div>
+        </div>
+
+        <div class="stack wide">
+          {#if view === 'form'}
+            <ConfigForm {workbench} />
+          {:else if view === 'toml'}
+            <CodeEditor
+              value={workbench.draft.toml}
+              language="toml"
+              label={text.tomlLabel}
+              problems={workbench.problems}
+              {goTo}
+              onchange={toml => workbench.change({ toml }, 'toml')}
+            />
+          {:else}
+            <ScriptPane {workbench} problems={scriptProblems} {goTo} onexample={loadExample} onsyntax={found => (syntaxProblems = found)} />
+          {/if}
+        </div>
+
+        <div class="problems" aria-live="polite">
+          <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>{text.problems(problemCount)}</p>
+          <ul>
+            {#each workbench.problems as problem, i (i)}
+              <li class={problem.severity}>
+                <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}
+                  >{[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') || text.toml}</button
+                >
+                {problem.message}
+              </li>
+            {/each}
+            {#each scriptProblems as problem, i (i)}
+              <li class="error">
+                <button class="link" type="button" onclick={() => goToLine('script', problem.line)}>{text.script}</button>
+                {problem.message}
+              </li>
+            {/each}
+          </ul>
+        </div>
+
+        <footer>
+          <button class="button primary run" type="button" disabled={!isValid || busy || starting || isAlreadyRunning} onclick={run}
+            >{isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
+          >
+          {#if workbench.draft.scripted}<button class="button" type="button" disabled={!isValid || busy || !session.live} onclick={dryRun}>{agentText.dryRun}</button
+            >{/if}
+          {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}>{agentText.undoRun}</button>{/if}
+          <p class="muted small note">
+            {#if busy && session.live && workbench.draft.scripted}{agentText.dryRunning}
+            {:else if starting}{t.start.heading}: {t.start.steps[session.tab.step]}.
+            {:else if !session.live}{agentText.runJoinNote}{workbench.draft.scripted ? ` ${agentText.dryRunLive}` : ''}
+            {:else if !isAlreadyRunning && session.node.round}{agentText.runNote(session.node.round.height)}
+            {:else}{workbench.isPersisted ? text.saved : text.notSaved}{/if}
+          </p>
+        </footer>
+        {#if failure !== '' || session.tab.phase === 'failed'}<p class="failure" role="alert">{failure !== '' ? failure : session.tab.failure?.message}</p>{/if}
+        {#if dryRunRows !== null}
+          <section class="stack" aria-label={agentText.dryRun}>
+            <h2>{agentText.dryRun}</h2>
+            <p class="muted small">{agentText.dryRunNote}</p>
+            <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
+          </section>
+        {/if}
+      </section>
+
+      <div class="side stack far"><AgentActivity onstop={stopScript} /><AgentTips /></div>
+    </div>
+    <SocialActivity />
+    <ProposalAttempts />
+  {/if}
+</div>
+
+<style>
+  .lead {
+    max-width: 46rem;
+    margin-top: var(--gap-1);
+  }
+  .grid {
+    align-items: start;
+  }
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+  }
+  .problems {
+    display: grid;
+    gap: var(--gap-1);
+  }
+  .count {
+    color: var(--bad);
+    font-weight: 650;
+  }
+  .problems li {
+    overflow-wrap: anywhere;
+  }
+  .link {
+    color: var(--bad);
+    font-weight: 650;
+  }
+  .warning .link {
+    color: var(--warn);
+  }
+  /* Keep the run button visible however long the form is. */
+  footer {
+    position: sticky;
+    bottom: 0;
+    z-index: 2;
+    margin: 0 calc(-1 * var(--gap-4));
+    padding: var(--gap-3) var(--gap-4);
+    background: var(--card);
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--gap-3);
+    border-top: 1px solid var(--line);
+  }
+  .run {
+    min-width: 9rem;
+  }
+  .run:disabled {
+    border-color: var(--edge);
+    background: transparent;
+    color: var(--muted);
+  }
+  .note {
+    flex: 1 1 14rem;
+  }
+  .failure {
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--bad-soft);
+    color: var(--bad);
+    font-weight: 600;
+  }
+  @media (min-width: 1080px) {
+    .grid {
+      grid-template-columns: minmax(0, 2.1fr) minmax(20rem, 1fr);
+    }
+  }
+  @media (max-width: 719px) {
+    .run {
+      flex: 1 1 auto;
+    }
+    footer {
+      /* Leave space for the navigation bar. */
+      bottom: calc(57px + env(safe-area-inset-bottom));
+      gap: var(--gap-2);
+    }
+    .tools {
+      width: 100%;
+      justify-content: space-between;
+    }
+    .tools .button {
+      padding-inline: var(--gap-2);
+    }
+  }
+</style>

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { agentText } from '../../i18n/agent'
+  import { useApp } from '../../shell/appContext'
+  import { PRACTICES, practiceStats, type Practice } from './bestPractices'
+
+  /**
+   * Shows four tips for running an agent, each with this node's current results and a pointer to
+   * the relevant screen.
+   */
+  const { session } = useApp()
+  const text = agentText.practice
+  const stats = $derived(session.live ? practiceStats(session.node) : null)
+  const HREFS: Record<Practice, string> = { network: '#/miner', selection: '#/agent', memes: '#/memes', relations: '#/alliances' }
+
+  function statusText(practice: Practice): string {
+    if (stats === null) return ''
+    switch (practice) {
+      case 'network':
+        return stats.network === null ? text.none : text.network(stats.network.peers, stats.network.lag, stats.network.ready)
+      case 'selection':
+        return stats.selection === null ? text.none : text.selection(stats.selection.blocks, stats.selection.leftOut, stats.selection.fillPermille)
+      case 'memes':
+        return stats.memes === null ? text.none : text.memes(stats.memes.made, stats.memes.effect)
+      case 'relations':
+        return stats.relations === null ? text.none : text.relations(stats.relations.approvals, stats.relations.rejections, stats.relations.influence)
+    }
+  }
+</script>
+
+<section class="card stack wide" aria-label={text.heading}>
+  <h2>{text.heading}</h2>
+  <ul class="stack wide">
+    {#each PRACTICES as practice (practice)}
+      {@const [name, tip, linkText] = text.tips[practice]}
+      <li>
+        <h3>{name}</h3>
+        <p class="small">{tip}</p>
+        {#if stats !== null}<p class="now small">{statusText(practice)}</p>{/if}
+        {#if practice !== 'selection'}<a class="small" href={HREFS[practice]}>{linkText}</a>{:else}<span class="muted small">{linkText}</span>{/if}
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  li {
+    display: grid;
+    gap: var(--gap-1);
+  }
+  .now {
+    font-weight: 600;
+  }
+  a {
+    width: fit-content;
+    min-height: 24px;
+    align-content: center;
+  }
+</style>

@@ -1,0 +1,93 @@
+<script lang="ts">
+  import { agentText } from '../../i18n/agent'
+  import { useApp } from '../../shell/appContext'
+  import { stepTimes } from './stepTimes'
+  import { byteSize } from '../../ui/format'
+  import { blockHref } from '../../shell/routes'
+  import Table from '../../ui/Table.svelte'
+
+  /** Lists this node's turns to propose and the outcome of each, newest first. */
+  const { session } = useApp()
+  const text = agentText.attempts
+  /** The number of rows shown until the user expands the list. */
+  const COLLAPSED_ROWS = 8
+
+  let showAll = $state(false)
+  const attempts = $derived(session.live ? (session.node.agent?.attempts ?? []) : [])
+  const shown = $derived(showAll ? attempts : attempts.slice(0, COLLAPSED_ROWS))
+</script>
+
+<section class="card stack wide" aria-label={text.heading}>
+  <h2>{text.heading}</h2>
+  {#if attempts.length === 0}
+    <p class="muted">{text.empty}</p>
+  {:else}
+    <Table
+      label={text.heading}
+      columns={[text.column.height, text.column.outcome, text.column.fill, text.column.bytes, text.column.left, text.column.steps, text.column.by]}
+    >
+      {#each shown as attempt (`${attempt.height}/${attempt.tip}`)}
+        {@const unused = attempt.outcome === 'waiting' || attempt.outcome === 'passed'}
+        <tr>
+          <td><a href={blockHref(attempt.hash ?? attempt.height)}>#{attempt.height}</a></td>
+          <td
+            ><span class="outcome" data-outcome={attempt.outcome}>{text.outcome[attempt.outcome]}</span>{#if attempt.reason !== null}<span
+                class="muted small below">{text.reason[attempt.reason] ?? attempt.reason}</span
+              >{/if}</td
+          >
+          <td>{unused ? '' : text.limit(attempt.transactions, attempt.maxTransactions)}</td>
+          <td>{unused ? '' : text.limit(byteSize(attempt.bytes), byteSize(attempt.maxBytes))}</td>
+          <td class="small">{text.leftOut(attempt.full, attempt.refused)}</td>
+          <td class="small muted steps">
+            {#each stepTimes(attempt) as step (step.name)}<span>{text.stepAt(text.step[step.name], step.ms)}</span>{/each}
+          </td>
+          <td class="small"
+            >{attempt.scripted ? text.script : text.config}{#if attempt.note !== ''}<span class="muted below">{attempt.note}</span>{/if}</td
+          >
+        </tr>
+      {/each}
+    </Table>
+    {#if attempts.length > COLLAPSED_ROWS}<p>
+        <button class="button plain" type="button" onclick={() => (showAll = !showAll)}>{showAll ? text.fewer : text.more(attempts.length)}</button>
+      </p>{/if}
+  {/if}
+</section>
+
+<style>
+  td {
+    vertical-align: top;
+    white-space: nowrap;
+  }
+  td:last-child {
+    min-width: 9rem;
+    max-width: 22rem;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .steps {
+    min-width: 14rem;
+    white-space: normal;
+  }
+  .steps span:not(:last-child)::after {
+    content: ' · ';
+  }
+  a {
+    display: inline-block;
+    min-height: 24px;
+    min-width: 24px;
+  }
+  .outcome {
+    font-weight: 600;
+  }
+  [data-outcome='accepted'] {
+    color: var(--good);
+  }
+  [data-outcome='failed'] {
+    color: var(--bad);
+  }
+  [data-outcome='waiting'],
+  [data-outcome='passed'],
+  [data-outcome='open'] {
+    color: var(--muted);
+  }
+</style>

@@ -1,0 +1,167 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
+  import { javascript } from '@codemirror/lang-javascript'
+  import { bracketMatching, defaultHighlightStyle, HighlightStyle, StreamLanguage, syntaxHighlighting, syntaxTree } from '@codemirror/language'
+  import { toml } from '@codemirror/legacy-modes/mode/toml'
+  import { lintGutter, setDiagnostics, type Diagnostic } from '@codemirror/lint'
+  import { Compartment, EditorState, type Text } from '@codemirror/state'
+  import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
+  import { tags } from '@lezer/highlight'
+  import type { EditorProblem } from '../agentWorkbench.svelte'
+
+  /**
+   * Wraps CodeMirror in a shadow root. There it uses adopted style sheets, which the content
+   * security policy allows. In the page itself it would insert inline styles, which the policy
+   * blocks.
+   */
+  let {
+    value,
+    language,
+    label,
+    problems,
+    readonly = false,
+    goTo = null,
+    caret = null,
+    syntaxText,
+    onchange,
+    onsyntax
+  }: {
+    value: string
+    language: 'toml' | 'javascript'
+    label: string
+    problems: readonly EditorProblem[]
+    readonly?: boolean
+    /** The line to scroll to. Pass a new object for each request, even if the line is the same. */
+    goTo?: { line: number } | null
+    /**
+     * The selection in the plain text field that this editor replaces, or null if that field had no
+     * focus.
+     */
+    caret?: { anchor: number; head: number } | null
+    /** Formats the message for a syntax error on the given line. */
+    syntaxText: (line: number) => string
+    onchange: (text: string) => void
+    onsyntax?: (problems: EditorProblem[]) => void
+  } = $props()
+
+  /** The most syntax errors listed. Later errors are usually caused by the first one. */
+  const MAX_SYNTAX_PROBLEMS = 5
+
+  const highlightStyle = HighlightStyle.define([
+    { tag: [tags.comment, tags.lineComment, tags.blockComment], color: 'var(--muted)', fontStyle: 'italic' },
+    { tag: [tags.keyword, tags.bool, tags.null], color: 'var(--accent)', fontWeight: '600' },
+    { tag: [tags.string, tags.special(tags.string)], color: 'var(--good)' },
+    { tag: [tags.number], color: 'var(--warn)' },
+    { tag: [tags.propertyName, tags.definition(tags.variableName)], color: 'var(--text)', fontWeight: '600' }
+  ])
+  const theme = EditorView.theme({
+    '&': { fontSize: '0.875rem', backgroundColor: 'var(--ground)', color: 'var(--text)', height: '100%' },
+    '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', overflow: 'auto' },
+    '.cm-content': { caretColor: 'var(--text)', padding: '0.75rem 0' },
+    '.cm-cursor': { borderLeftColor: 'var(--text)', borderLeftWidth: '2px' },
+    '&.cm-focused': { outline: 'none' },
+    '.cm-gutters': { backgroundColor: 'var(--ground)', color: 'var(--muted)', borderRight: '1px solid var(--line)' },
+    '.cm-activeLine': { backgroundColor: 'color-mix(in oklab, var(--raised) 55%, transparent)' },
+    '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': { backgroundColor: 'var(--accent-soft)' },
+    '.cm-tooltip': { backgroundColor: 'var(--card)', color: 'var(--text)', border: '1px solid var(--edge)', borderRadius: '6px' },
+    '.cm-matchingBracket': { backgroundColor: 'var(--accent-soft)', outline: '1px solid var(--edge)' }
+  })
+  const readOnlyCompartment = new Compartment()
+
+  function lineAt(doc: Text, line: number | null) {
+    return doc.line(Math.max(1, Math.min(line ?? 1, doc.lines)))
+  }
+
+  function syntaxProblems(state: EditorState): EditorProblem[] {
+    const found: EditorProblem[] = []
+    syntaxTree(state).iterate({
+      enter: node => {
+        if (!node.type.isError || found.length >= MAX_SYNTAX_PROBLEMS) return
+        const { number } = state.doc.lineAt(node.from)
+        if (!found.some(({ line }) => line === number)) found.push({ line: number, severity: 'error', message: syntaxText(number) })
+      }
+    })
+    return found
+  }
+
+  let view: EditorView | null = null
+
+  function mount(host: HTMLElement) {
+    return untrack(() => {
+      const root = host.attachShadow({ mode: 'open' })
+      view = new EditorView({
+        root,
+        parent: root,
+        state: EditorState.create({
+          doc: value,
+          extensions: [
+            lineNumbers(),
+            lintGutter(),
+            history(),
+            drawSelection(),
+            bracketMatching(),
+            highlightActiveLine(),
+            EditorView.lineWrapping,
+            keymap.of([...defaultKeymap, ...historyKeymap]),
+            language === 'toml' ? StreamLanguage.define(toml) : javascript(),
+            syntaxHighlighting(highlightStyle),
+            syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
+            theme,
+            readOnlyCompartment.of([EditorState.readOnly.of(readonly)]),
+            EditorView.contentAttributes.of({ 'aria-label': label, spellcheck: 'false', autocorrect: 'off', autocapitalize: 'off' }),
+            EditorView.updateListener.of(update => {
+              if (update.docChanged) onchange(update.state.doc.toString())
+              if (language === 'javascript' && (update.docChanged || syntaxTree(update.startState) !== syntaxTree(update.state)))
+                onsyntax?.(syntaxProblems(update.state))
+            })
+          ]
+        })
+      })
+      // A scrollable region must be focusable, and the axe accessibility checker does not count the
+      // editable text inside it.
+      view.scrollDOM.tabIndex = 0
+      if (language === 'javascript') onsyntax?.(syntaxProblems(view.state))
+      if (caret !== null) {
+        const { length } = view.state.doc
+        view.dispatch({ selection: { anchor: Math.min(caret.anchor, length), head: Math.min(caret.head, length) } })
+        view.focus()
+      }
+      return () => {
+        view?.destroy()
+        view = null
+      }
+    })
+  }
+
+  $effect(() => {
+    const text = value
+    // The user's own edits come back through `value` unchanged. Replace the document only if it was
+    // changed elsewhere.
+    if (view !== null && view.state.doc.toString() !== text) view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
+  })
+  $effect(() => {
+    const currentProblems = problems
+    if (view === null) return
+    const { doc } = view.state
+    const diagnostics: Diagnostic[] = currentProblems.map(({ line, severity, message }) => {
+      const { from, to } = lineAt(doc, line)
+      return { from, to, severity, message }
+    })
+    view.dispatch(setDiagnostics(view.state, diagnostics))
+  })
+  $effect(() => {
+    if (goTo === null || view === null) return
+    const { from } = lineAt(view.state.doc, goTo.line)
+    view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+    view.focus()
+  })
+</script>
+
+<div class="editor" {@attach mount}></div>
+
+<style>
+  .editor {
+    height: 100%;
+  }
+</style>

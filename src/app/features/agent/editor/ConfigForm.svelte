@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { CONFIG_KEYS, configKeyPath, type ConfigKey, type Effect } from '../../../../agent/config/schema'
+  import { agentText } from '../../../i18n/agent'
+  import type { Workbench } from '../agentWorkbench.svelte'
+  import FormField from './FormField.svelte'
+
+  /** Shows every configuration key as a form control, grouped by the tables of the TOML file. */
+  let { workbench }: { workbench: Workbench } = $props()
+  const tables = [...new Set(CONFIG_KEYS.map(({ table }) => table))]
+  /**
+   * Returns when changes to most of these keys take effect, so that the form can state it once per
+   * group.
+   */
+  function mostCommonEffect(keys: readonly ConfigKey[]): Effect {
+    const count = (effect: Effect) => keys.filter(key => key.effect === effect).length
+    return keys.reduce((groupEffect, { effect }) => (count(effect) > count(groupEffect) ? effect : groupEffect), keys[0]!.effect)
+  }
+  const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table)
+</script>
+
+{#if !workbench.isValid}<p class="notice" role="status">{agentText.editor.broken}</p>{/if}
+{#each tables as table (table)}
+  {@const groupEffect = mostCommonEffect(keysOf(table))}
+  <fieldset disabled={!workbench.isValid}>
+    <legend>{agentText.group[table]} <span class="muted small">{agentText.effect[groupEffect]}</span></legend>
+    {#each keysOf(table) as key (configKeyPath(key))}<FormField {workbench} {key} {groupEffect} />{/each}
+  </fieldset>
+{/each}
+
+<style>
+  fieldset {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
+    gap: var(--gap-4) var(--gap-5);
+    margin: 0 0 var(--gap-5);
+  }
+  /*
+   * Do not set `width: 100%`. WebKit would keep the old width when the window narrows, which makes
+   * the page overflow.
+   */
+  legend {
+    margin-bottom: var(--gap-3);
+    font-size: var(--step-1);
+    font-weight: 700;
+  }
+  legend .small {
+    font-weight: 400;
+  }
+  .notice {
+    margin-bottom: var(--gap-4);
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { EXAMPLES, type ExampleName } from '../../../../agent/config/presets'
+  import { agentText } from '../../../i18n/agent'
+  import type { EditorProblem, Workbench } from '../agentWorkbench.svelte'
+  import CodeEditor from './CodeEditor.svelte'
+
+  /**
+   * The script tab of the agent editor, with a switch that enables the script, example scripts, the
+   * code editor and an API reference.
+   */
+  let {
+    workbench,
+    problems,
+    goTo,
+    onexample,
+    onsyntax
+  }: {
+    workbench: Workbench
+    problems: readonly EditorProblem[]
+    goTo: { line: number } | null
+    onexample: (name: ExampleName) => void
+    onsyntax: (problems: EditorProblem[]) => void
+  } = $props()
+  const text = agentText.editor
+</script>
+
+<div class="top">
+  <label class="check"
+    ><input type="checkbox" checked={workbench.draft.scripted} onchange={event => workbench.change({ scripted: event.currentTarget.checked }, 'scripted')} />
+    {text.scriptOn}</label
+  >
+  <div class="examples flow" role="group" aria-label={text.examples}>
+    <span class="muted small">{text.examples}</span>
+    {#each EXAMPLES as name (name)}<button class="button" type="button" onclick={() => onexample(name)}>{agentText.example[name]}</button>{/each}
+  </div>
+</div>
+{#if !workbench.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}
+<CodeEditor
+  value={workbench.draft.script}
+  language="javascript"
+  label={text.scriptLabel}
+  {problems}
+  {goTo}
+  {onsyntax}
+  onchange={script => workbench.change({ script, scripted: workbench.draft.scripted || script.trim() !== '' }, 'script')}
+/>
+<details>
+  <summary>{text.api}</summary>
+  <dl>
+    {#each agentText.api as [name, meaning] (name)}
+      <div>
+        <dt><code>{name}</code></dt>
+        <dd>{meaning}</dd>
+      </div>
+    {/each}
+  </dl>
+</details>
+
+<style>
+  .top {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2) var(--gap-4);
+  }
+  .check {
+    font-weight: 600;
+  }
+  .examples .button {
+    min-height: 36px;
+    padding-block: 0;
+    font-size: var(--step-small);
+  }
+  summary {
+    padding-block: var(--gap-2);
+    color: var(--accent);
+  }
+  dl {
+    display: grid;
+    gap: var(--gap-1);
+  }
+  dl div {
+    display: grid;
+    grid-template-columns: minmax(0, 17rem) minmax(0, 1fr);
+    gap: 0 var(--gap-4);
+    padding-block: var(--gap-1);
+    border-bottom: 1px solid var(--line);
+  }
+  @media (max-width: 719px) {
+    dl div {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

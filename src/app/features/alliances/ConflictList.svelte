@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { ConflictView, DisputableView } from '../../../bridge/conflicts'
+  import { conflictText } from '../../i18n/conflicts'
+  import DisputeButton from './DisputeButton.svelte'
+  import { shortHash } from '../../ui/format'
+  import ConflictCard from './ConflictCard.svelte'
+  import EvidenceDialog from './EvidenceDialog.svelte'
+
+  /** Lists the open and decided disputes, and the contradictions that could still be disputed. */
+  let { conflicts, disputable }: { conflicts: ConflictView[]; disputable: DisputableView[] } = $props()
+  const text = conflictText
+  let isEvidenceDialogOpen = $state(false)
+  const open = $derived(conflicts.filter(({ decided }) => !decided))
+  const decided = $derived(conflicts.filter(conflict => conflict.decided))
+  const keyOf = (fact: DisputableView) => `${fact.first.id}/${fact.second.id}/${fact.subject.publicKey}`
+  const describeFact = (fact: DisputableView) =>
+    fact.kind === 'clash'
+      ? text.disputableClash(fact.subject.name, fact.first.label ?? shortHash(fact.first.id), fact.second.label ?? shortHash(fact.second.id))
+      : text.disputableDivergent(fact.subject.name, fact.height)
+</script>
+
+<section class="card stack wide" aria-labelledby="conflicts">
+  <h2 id="conflicts">{text.heading}</h2>
+  <p class="small muted">{text.lead}</p>
+  {#if disputable.length > 0}
+    <h3>{text.disputable} <span class="muted">{disputable.length}</span></h3>
+    <p class="small muted">{text.disputableNote}</p>
+    <ul class="stack">
+      {#each disputable as fact (keyOf(fact))}<li class="fact flow apart"><span>{describeFact(fact)}</span> <DisputeButton {fact} /></li>{/each}
+    </ul>
+  {/if}
+  {#if open.length > 0}
+    <h3>{text.open} <span class="muted">{open.length}</span></h3>
+    <ul>
+      {#each open as conflict (conflict.id)}<ConflictCard {conflict} />{/each}
+    </ul>
+  {/if}
+  {#if decided.length > 0}
+    <h3>{text.closed} <span class="muted">{decided.length}</span></h3>
+    <ul>
+      {#each decided as conflict (conflict.id)}<ConflictCard {conflict} />{/each}
+    </ul>
+  {/if}
+  {#if conflicts.length === 0}<p class="muted">{text.empty}</p>{/if}
+  <details>
+    <summary>{text.never}</summary>
+    <p class="sentence">{text.neverText}</p>
+  </details>
+  <p class="actions"><button class="button" type="button" aria-haspopup="dialog" onclick={() => (isEvidenceDialogOpen = true)}>{text.other}</button></p>
+</section>
+{#if isEvidenceDialogOpen}<EvidenceDialog onclose={() => (isEvidenceDialogOpen = false)} />{/if}
+
+<style>
+  .fact span {
+    flex: 1 1 14rem;
+  }
+  .sentence::first-letter {
+    text-transform: uppercase;
+  }
+  summary {
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { conflictText } from '../../i18n/conflicts'
+  import { useApp } from '../../shell/appContext'
+  import Dialog from '../../ui/Dialog.svelte'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+
+  /**
+   * A dialog for opening a dispute with evidence obtained outside the chain: two conflicting
+   * transactions, or a false signed statement.
+   */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session, announcer } = useApp()
+  const text = conflictText
+  let kind = $state<'divergent' | 'claim'>('divergent')
+  let first = $state('')
+  let second = $state('')
+  let claim = $state('')
+  let failure = $state('')
+
+  async function send(event: SubmitEvent) {
+    event.preventDefault()
+    failure = ''
+    const result = await session.tab.submit(kind === 'divergent' ? { kind: 'dispute-divergent', first, second } : { kind: 'dispute-claim', claim })
+    if (!result.ok) {
+      failure = result.message
+      return
+    }
+    announcer.announceNow(text.brought)
+    onclose()
+  }
+</script>
+
+<Dialog title={text.otherTitle} {onclose}>
+  <form class="stack wide" onsubmit={send}>
+    <SegmentedControl
+      label={text.otherKind}
+      options={[
+        ['divergent', text.otherKinds.divergent],
+        ['claim', text.otherKinds.claim]
+      ] as const}
+      bind:value={kind}
+    />
+    {#if kind === 'divergent'}
+      <label class="stack">{text.firstHex}<textarea rows="3" spellcheck="false" bind:value={first}></textarea></label>
+      <label class="stack">{text.secondHex}<textarea rows="3" spellcheck="false" bind:value={second}></textarea></label>
+    {:else}
+      <label class="stack">{text.claimHex}<textarea rows="4" spellcheck="false" bind:value={claim}></textarea></label>
+      <p class="small muted">{text.claimNote}</p>
+    {/if}
+    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
+    <p class="actions"><button class="button primary" type="submit">{text.bring}</button></p>
+  </form>
+</Dialog>
+
+<style>
+  textarea {
+    font-family: var(--mono);
+    font-size: var(--step-small);
+  }
+</style>

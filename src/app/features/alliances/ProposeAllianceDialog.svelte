@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { AlliancePurpose, AllySuggestion } from '../../../bridge/alliances'
+  import { allianceText } from '../../i18n/alliances'
+  import { useApp } from '../../shell/appContext'
+  import Dialog from '../../ui/Dialog.svelte'
+  import NumberInput from '../../ui/NumberInput.svelte'
+  import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
+
+  /** A dialog for proposing an alliance with custom terms or with several other members. */
+  let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } = $props()
+  const { session, announcer } = useApp()
+  const id = $props.id()
+  const text = allianceText.propose
+  const PURPOSES = Object.entries(text.purposes) as [AlliancePurpose, string][]
+  /** `MAX_ALLIANCE_MEMBERS` minus the agent that makes the offer. */
+  const MAX_OTHER_MEMBERS = 7
+  const HOUR_MS = 3_600_000
+  /** The upper limits that the chain enforces on an alliance's terms. */
+  const MAX_MEME_BOOST_PERMILLE = 200
+  const MAX_REWARD_SHARE_PERMILLE = 500
+  const MAX_POOL_SHARE_PERMILLE = 1000
+  const MAX_BREAK_PENALTY = 500
+  const MAX_DURATION_BLOCKS = 10_000
+  /** The most agents offered as members, which keeps the dialog short. */
+  const MAX_AGENTS_LISTED = 24
+
+  // The dialog is recreated for each suggestion, so the prop is read only once.
+  const initial = untrack(() => suggestion)
+  const intervalMs = session.node.status?.room.blockIntervalMs ?? 1000
+  let members = $state<string[]>([initial.publicKey])
+  let purpose = $state<AlliancePurpose>('blockProduction')
+  let label = $state('')
+  let durationTenths = $state<number | null>(Math.max(1, Math.round((initial.terms.durationBlocks * intervalMs * 10) / HOUR_MS)))
+  const { supportVote, exclusive, memeBoost, rewardShare, breakPenalty } = initial.terms
+  const terms = $state({ supportVote, exclusive })
+  const numbers = $state<Record<'memeBoost' | 'rewardShare' | 'breakPenalty', number | null>>({ memeBoost, rewardShare, breakPenalty })
+  let failure = $state('')
+  const agents = $derived(session.node.others.slice(0, MAX_AGENTS_LISTED))
+  /**
+   * Returns an input rule with one decimal place. Its values are in tenths of an hour or of a per
+   * cent.
+   */
+  const tenthsRule = (min: number, max: number): NumberRule => ({ places: 1, min: BigInt(min), max: BigInt(max) })
+  const maxDurationTenths = Math.max(1, Math.floor((MAX_DURATION_BLOCKS * intervalMs * 10) / HOUR_MS))
+
+  async function send(event: SubmitEvent) {
+    event.preventDefault()
+    if (members.length === 0) {
+      failure = text.noAgents
+      return
+    }
+    const { memeBoost, rewardShare, breakPenalty } = numbers
+    if (durationTenths === null || memeBoost === null || rewardShare === null || breakPenalty === null) return
+    const result = await session.tab.submit({
+      kind: 'propose-alliance',
+      members: [...members],
+      purpose,
+      label: purpose === 'custom' ? label : '',
+      terms: {
+        ...$state.snapshot(terms),
+        durationBlocks: Math.min(MAX_DURATION_BLOCKS, Math.max(1, Math.round((durationTenths * HOUR_MS) / (10 * intervalMs)))),
+        memeBoost,
+        rewardShare,
+        breakPenalty
+      }
+    })
+    if (!result.ok) {
+      failure = result.message
+      return
+    }
+    announcer.announceNow(
+      text.sent(
+        allianceText.listed(
+          members.map(key => session.node.names.get(key) ?? '?'),
+          0
+        )
+      )
+    )
+    onclose()
+  }
+</script>
+
+<Dialog title={text.title} {onclose}>
+  <form class="stack" onsubmit={send}>
+    <fieldset>
+      <legend>{text.with}</legend>
+      {#each agents as agent (agent.publicKey)}
+        <label class="check"
+          ><input type="checkbox" value={agent.publicKey} bind:group={members} disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)} />
+          {agent.name}</label
+        >
+      {/each}
+    </fieldset>
+    <label for="{id}-purpose">{text.purpose}</label>
+    <select id="{id}-purpose" bind:value={purpose}
+      >{#each PURPOSES as [value, name] (value)}<option {value}>{name}</option>{/each}</select
+    >
+    {#if purpose === 'custom'}
+      <label for="{id}-label">{text.label}</label>
+      <input id="{id}-label" bind:value={label} maxlength="32" autocomplete="off" required />
+    {/if}
+    <label for="{id}-hours">{text.hours}</label>
+    <NumberInput id="{id}-hours" rule={tenthsRule(1, maxDurationTenths)} value={durationTenths} onvalue={typed => (durationTenths = typed)} />
+    <label class="check"><input type="checkbox" bind:checked={terms.supportVote} /> {text.support}</label>
+    <label class="check"><input type="checkbox" bind:checked={terms.exclusive} /> {text.exclusive}</label>
+    <label for="{id}-boost">{text.memeBoost}</label>
+    <NumberInput id="{id}-boost" rule={tenthsRule(0, MAX_MEME_BOOST_PERMILLE)} value={numbers.memeBoost} onvalue={typed => (numbers.memeBoost = typed)} />
+    <label for="{id}-share">{text.rewardShare}</label>
+    <NumberInput
+      id="{id}-share"
+      rule={tenthsRule(0, session.node.status?.room.pools === true && purpose === 'blockProduction' ? MAX_POOL_SHARE_PERMILLE : MAX_REWARD_SHARE_PERMILLE)}
+      value={numbers.rewardShare}
+      onvalue={typed => (numbers.rewardShare = typed)}
+    />
+    <label for="{id}-penalty">{text.penalty}</label>
+    <NumberInput id="{id}-penalty" rule={wholeNumber(0, MAX_BREAK_PENALTY)} value={numbers.breakPenalty} onvalue={typed => (numbers.breakPenalty = typed)} />
+    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
+    <button class="button primary" type="submit">{text.send}</button>
+  </form>
+</Dialog>
+
+<style>
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--gap-4);
+  }
+</style>

@@ -1,0 +1,185 @@
+<script lang="ts">
+  import { parsePastedBlock } from '../../../core/encoding/pastedText'
+  import { chainText } from '../../i18n/chain'
+  import { useApp } from '../../shell/appContext'
+  import { blockHref } from '../../shell/routes'
+  import { clockTime, shortHash } from '../../ui/format'
+  import { blocksWonBy, matchingBlocks } from './blockSearch'
+  import { displayStatus, STATUS_ICON, hasVoteCounts } from './blockStatus'
+  import { statusText } from './blockStatusText'
+  import { layoutTree, MAX_TREE_LANES } from './treeLayout'
+  import AgentLabel from '../../ui/AgentLabel.svelte'
+  import BlockTree, { LANE_PX } from './BlockTree.svelte'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import Table from '../../ui/Table.svelte'
+
+  /**
+   * The Chain screen, which shows recent blocks as a tree or a table and finds blocks by height,
+   * hash or proposer.
+   */
+  const { session, router } = useApp()
+
+  /**
+   * The number of heights on one page. It fills a few screens, and a phone can lay it out in one
+   * frame.
+   */
+  const HEIGHTS_PER_PAGE = 40
+  const LABEL_WIDTH_PX = 200
+
+  /** Restores the view, search and page when the user navigates back from a block. */
+  const { screenState } = router
+  const restored = { shape: 'tree', typed: '', asked: '', isMine: false, page: 0, ...screenState } as {
+    shape: 'tree' | 'table'
+    typed: string
+    asked: string
+    isMine: boolean
+    page: number
+  }
+  let shape = $state(restored.shape)
+  let typed = $state(restored.typed)
+  let asked = $state(restored.asked)
+  /** Whether to list only the blocks won by this tab's node. */
+  let isMine = $state(restored.isMine)
+  let unmatchedQuery = $state('')
+  /** The current page of heights, where 0 is the newest. */
+  let page = $state(restored.page)
+  $effect(() => void Object.assign(screenState, { shape, typed, asked, isMine, page }))
+
+  const view = $derived(session.view)
+  let width = $state(0)
+  /** The most tree lanes that still leave space for the labels beside them. */
+  const maxLanes = $derived(Math.max(2, Math.min(MAX_TREE_LANES, Math.floor((width - LABEL_WIDTH_PX) / LANE_PX))))
+  const tree = $derived(view.chain ? layoutTree(view.chain, maxLanes) : null)
+  const pages = $derived(Math.max(1, Math.ceil((tree?.rows.length ?? 0) / HEIGHTS_PER_PAGE)))
+  const rows = $derived(tree?.rows.slice(page * HEIGHTS_PER_PAGE, (page + 1) * HEIGHTS_PER_PAGE) ?? [])
+  const ownBlocks = $derived(session.live && view.me ? blocksWonBy(view.chain?.blocks ?? [], view.me.publicKey) : [])
+  const found = $derived(isMine ? ownBlocks : asked === '' ? null : matchingBlocks(view.chain?.blocks ?? [], asked))
+  const listed = $derived(
+    found ?? [...(view.chain?.blocks ?? [])].filter(b => rows.some(row => row.height === b.height)).sort((a, b) => b.height - a.height || a.rank - b.rank)
+  )
+
+  async function find(event: SubmitEvent) {
+    event.preventDefault()
+    unmatchedQuery = ''
+    asked = ''
+    isMine = false
+    if (typed.trim() === '') return
+    const blockId = parsePastedBlock(typed)
+    if (blockId !== null) {
+      const result = await session.block(blockId)
+      if (result.ok) return router.go(blockHref(result.value.hash))
+    }
+    const query = String(blockId ?? typed.trim().toLowerCase())
+    const [hit, ...more] = matchingBlocks(view.chain?.blocks ?? [], query)
+    if (hit !== undefined && blockId !== null && more.length === 0) router.go(blockHref(hit.hash))
+    else if (hit !== undefined) asked = query
+    else unmatchedQuery = query
+  }
+</script>
+
+<div class="chain stack far">
+  <header>
+    <div class={{ flow: session.full }}>
+      <h1 tabindex="-1">{chainText.heading}</h1>
+      {#if session.full}<a class="button" href="#/lab/room">{chainText.minutes}</a>
+      {:else if !session.live}<p class="muted">{chainText.simulation}</p>{/if}
+    </div>
+    <form role="search" onsubmit={find}>
+      <label class="visually-hidden" for="find">{chainText.searchLabel}</label>
+      <input id="find" type="search" bind:value={typed} placeholder={chainText.search} autocomplete="off" />
+      <button class="button" type="submit">{chainText.go}</button>
+      {#if ownBlocks.length > 0 && !isMine}<button class="button" type="button" onclick={() => (isMine = true)}>{chainText.mine}</button>{/if}
+    </form>
+  </header>
+  {#if unmatchedQuery !== ''}<p role="alert">{chainText.nothing(unmatchedQuery)}</p>{/if}
+
+  <section class="card stack far" aria-label={chainText.heading} bind:clientWidth={width}>
+    <div class="tools">
+      {#if found}
+        <p>{isMine ? chainText.own(found.length) : chainText.found(found.length, asked)}</p>
+        <button class="button" type="button" onclick={() => ((asked = ''), (isMine = false))}>{chainText.clear}</button>
+      {:else}
+        <p class="muted">{rows.length > 0 ? chainText.range(rows.at(-1)!.height, rows[0]!.height) : chainText.empty}</p>
+        <SegmentedControl
+          label={chainText.viewLabel}
+          options={[
+            ['tree', chainText.tree],
+            ['table', chainText.table]
+          ] as const}
+          bind:value={shape}
+        />
+      {/if}
+    </div>
+    {#if tree && shape === 'tree' && !found}
+      <p class="muted small">{chainText.legend}</p>
+      <BlockTree {rows} lanes={tree.lanes} lines={view.rankings} me={session.live ? (view.me?.publicKey ?? null) : null} />
+    {:else}
+      <Table label={chainText.table} columns={Object.values(chainText.column)}>
+        {#each listed as block (block.hash)}
+          {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
+          <tr>
+            <td><a class="row-link" href={blockHref(block.hash)}>#{block.height}</a></td>
+            <td class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</td>
+            <td><AgentLabel publicKey={block.proposer} name={block.proposerName} mine={session.live && view.me?.publicKey === block.proposer} /></td>
+            <td>{block.rank + 1}</td>
+            <td>{hasVoteCounts(block) ? `${block.notarisedWeight} / ${block.totalWeight}` : ''}</td>
+            <td>{block.transactions ?? chainText.notSent}</td>
+            <td>{clockTime(block.timestamp)}</td>
+            <td><code>{shortHash(block.hash)}</code></td>
+            <td><code>{shortHash(block.parent)}</code></td>
+          </tr>
+        {/each}
+      </Table>
+    {/if}
+    {#if !found && pages > 1}
+      <div class="tools">
+        {#if page > 0}<button class="button" type="button" onclick={() => (page = 0)}>{chainText.newer}</button>{/if}
+        {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}>{chainText.older(HEIGHTS_PER_PAGE)}</button>{/if}
+      </div>
+    {/if}
+    {#if !found && page >= pages - 1 && (view.chain?.from ?? 0) > 1}<p class="muted small">{chainText.below}</p>{/if}
+  </section>
+</div>
+
+<style>
+  header,
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-3);
+  }
+  form {
+    display: flex;
+    flex: 0 1 32rem;
+    flex-wrap: wrap;
+    gap: var(--gap-2);
+  }
+  /* On a phone, the form's third control wraps onto its own line. */
+  input {
+    flex: 1 1 12rem;
+  }
+  form .button {
+    white-space: nowrap;
+  }
+  .row-link {
+    display: inline-grid;
+    align-content: center;
+    min-width: var(--target);
+    min-height: var(--target);
+    font-weight: 650;
+  }
+  .status {
+    white-space: nowrap;
+  }
+  .status[data-status='final'] {
+    color: var(--good);
+  }
+  .status[data-status='fault'] {
+    color: var(--bad);
+  }
+  .status[data-status='stale'] {
+    color: var(--muted);
+  }
+</style>

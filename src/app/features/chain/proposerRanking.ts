@@ -1,0 +1,17 @@
+/** Describes the proposer ranking of one height, as far as this node knows it. */
+import type { Candidate, FamilyRules } from '../../../bridge/views'
+
+/**
+ * The candidates of one height and the rules that ranked them. `rules` is null if the node no
+ * longer has them.
+ */
+export interface ProposerRanking {
+  rules: FamilyRules | null
+  candidates: readonly Candidate[]
+}
+
+/**
+ * False if the ranking comes only from claims (proofs of space). Such a ranking lists only the
+ * claims that have arrived.
+ */
+export const isKnownInAdvance = (candidates: readonly Candidate[]): boolean => candidates.some(candidate => candidate.ticket !== '')

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest'
+import type { BlockView, Candidate } from '../../../bridge/views'
+import { winnerText } from './winnerText'
+import { decidedHead, winnerStory } from './winnerStory'
+
+const candidate = (rank: number, name: string, ticket: string, more: Partial<Candidate> = {}): Candidate => ({
+  proposer: name.padEnd(64, '0'),
+  name,
+  rank,
+  ticket,
+  hash: `${name}-block`,
+  votes: 0,
+  opinions: { approve: 0, reject: 0 },
+  disqualified: false,
+  mine: false,
+  ...more
+})
+const proposedBy = (c: Candidate) => ({ proposer: c.proposer, proposerName: c.name })
+
+const moth = candidate(0, 'Moth', '03a1bc00')
+const fern = candidate(1, 'Fern', '9f2e0000')
+const ash = candidate(2, 'Ash', 'c0000000')
+
+const MIDNIGHT = { family: 'midnight', mode: 'lowestHash' }
+const rulesFor = (family: string, mode = '') => ({ family, mode })
+
+describe('explaining why a block won (R1)', () => {
+  it('addresses the user as "you" only in a live network', () => {
+    const me = { ...moth, mine: true }
+    expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
+    expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe('A checkpoint made Moth’s block final.')
+    expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
+  })
+
+  it('mentions the user’s rank only in modes where rank matters', () => {
+    const me = { ...ash, mine: true }
+    expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe('Moth drew the smallest ticket and won; you were third.')
+    expect(winnerText([moth, fern, me], proposedBy(moth), rulesFor('midnight', 'firstToQuorum'), true)).toBe('Moth’s block was the first to reach enough voters.')
+  })
+
+  it('reports the position in the ranking rather than the raw rank, which can have gaps', () => {
+    const me = { ...candidate(9, 'Wren', ''), mine: true }
+    expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe('Moth’s proof came closest to the challenge; you were second.')
+  })
+
+  it('names the skipped proposers when a lower-ranked proposer wins', () => {
+    expect(winnerText([moth, fern, ash], proposedBy(ash), MIDNIGHT, false)).toBe('Ash won from behind: Moth and Fern, earlier in line, sent no block in time.')
+  })
+
+  it('names two skipped proposers and counts the others', () => {
+    const last = candidate(3, 'Wren', 'd0000000')
+    expect(winnerText([moth, fern, ash, last], proposedBy(last), MIDNIGHT, false)).toContain('Moth, Fern and 1 more')
+  })
+
+  it('mentions no rival when there was only one candidate', () => {
+    expect(winnerText([moth], proposedBy(moth), MIDNIGHT, false)).toBe('Moth was the only one in line.')
+  })
+
+  it('reports unknown if the winner is not in the known ranking', () => {
+    expect(winnerStory([], proposedBy(moth))).toEqual({ kind: 'unknown', proposerName: 'Moth' })
+    expect(winnerStory([fern], proposedBy(moth)).kind).toBe('unknown')
+  })
+
+  it('uses each family’s own wording', () => {
+    const ranking = [moth, fern]
+    const stories = ['chaos', 'midnight', 'spacetime', 'vision'].map(family => [
+      winnerText(
+        ranking.map(each => (family === 'spacetime' ? { ...each, ticket: '' } : each)),
+        proposedBy(moth),
+        rulesFor(family),
+        false
+      ),
+      winnerText(
+        ranking.map(each => (family === 'spacetime' ? { ...each, ticket: '' } : each)),
+        proposedBy(fern),
+        rulesFor(family),
+        false
+      )
+    ])
+    expect(stories).toEqual([
+      ['It was Moth’s turn, and the block came in time.', 'Fern stepped in: Moth let the turn pass.'],
+      ['Moth drew the smallest ticket and won.', 'Fern won from behind: Moth, earlier in line, sent no block in time.'],
+      ['Moth’s proof came closest to the challenge.', 'Fern’s block came in time; a closer proof of Moth did not.'],
+      ['Moth was drawn as the winner and spoke in time.', 'Fern stepped in as backup: Moth did not speak in time.']
+    ])
+  })
+
+  it('mentions tickets in the spacetime family while no space is registered', () => {
+    expect(winnerText([moth, fern], proposedBy(moth), rulesFor('spacetime', 'proofOfSpace'), false)).toBe('Moth drew the smallest ticket and won.')
+  })
+})
+
+describe('decidedHead', () => {
+  const block = (hash: string, parent: string, status: BlockView['status']) => ({ hash, parent, status }) as BlockView
+
+  it('returns the parent of a head that is only proposed', () => {
+    const blocks = [block('a', 'genesis', 'final'), block('b', 'a', 'notarised'), block('c', 'b', 'proposed')]
+    expect(decidedHead(blocks, 'c')?.hash).toBe('b')
+    expect(decidedHead(blocks, 'b')?.hash).toBe('b')
+  })
+
+  it('returns a tentative head, which is the best block available without a quorum', () => {
+    expect(decidedHead([block('a', 'genesis', 'tentative')], 'a')?.hash).toBe('a')
+  })
+
+  it('is null for an empty chain', () => {
+    expect(decidedHead([], 'x')).toBeNull()
+  })
+})

@@ -1,0 +1,34 @@
+/**
+ * Explains in one sentence why a block won, using the wording of the family that ranked the
+ * proposers.
+ */
+import type { Candidate, FamilyRules } from '../../../bridge/views'
+import { t } from '../../i18n'
+import { familyText } from '../../ui/familyText'
+import { winnerStory, type Winner } from './winnerStory'
+
+/** How many skipped proposers are named before the sentence continues with "and 3 more". */
+const MAX_SKIPPED_NAMES = 2
+
+/**
+ * @param candidates the proposer ranking at the block's height, in any order; empty if unknown
+ * @param rules the rules at the block's height
+ * @param live whether to address this node's agent as "you", which applies in a live network but
+ *   not in the simulation
+ */
+export function winnerText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
+  if (block.checkpointHeight !== undefined) return t.story.checkpoint(block.proposerName)
+  const story = winnerStory(candidates, block)
+  if (story.kind === 'unknown') return t.story.unknown(story.proposerName)
+  const { first, only, fallback, places } = familyText(rules, candidates)
+  const { name } = story.winner
+  const mine = live && story.winner.mine
+  if (story.kind === 'only') return only(name, mine)
+  if (story.kind === 'fallback') {
+    const named = story.skipped.slice(0, MAX_SKIPPED_NAMES).map(c => (live && c.mine ? t.you : c.name))
+    return fallback(name, mine, t.listed(named, story.skipped.length - named.length))
+  }
+  const text = first(name, mine)
+  const ownRank = live && places ? story.ranking.findIndex(c => c.mine && c.proposer !== story.winner.proposer && c.hash !== null) : -1
+  return ownRank < 0 ? text : t.story.andYou(text, ownRank)
+}

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { classText } from '../../i18n/classroom'
+  import { serverAbsent } from './classTransport'
+  import { resolveClassAddress } from './classAddress'
+
+  /**
+   * A form that opens a class from any copy of the page, given the six-letter code or the address
+   * on the projector.
+   */
+  const t = classText.letters
+  let isOpen = $state(false)
+  let typed = $state('')
+  let statusMessage = $state('')
+  let isInvalid = $state(false)
+
+  function openClass(event: SubmitEvent) {
+    event.preventDefault()
+    const target = resolveClassAddress(typed)
+    isInvalid = typeof target === 'string'
+    statusMessage = typeof target === 'string' ? t.errors[target] : t.opening(target.host)
+    if (typeof target !== 'string') location.href = target.href
+  }
+</script>
+
+{#await serverAbsent then}
+  <button class="link" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>{t.open}</button>
+  {#if isOpen}
+    <form class="card" onsubmit={openClass} novalidate>
+      <label for="class-letters">{t.label}</label>
+      <div class="actions">
+        <input
+          id="class-letters"
+          translate="no"
+          autocomplete="off"
+          autocapitalize="characters"
+          spellcheck="false"
+          aria-invalid={isInvalid}
+          aria-describedby="class-way"
+          bind:value={typed}
+          {@attach input => input.focus()}
+        />
+        <button class="button primary" type="submit">{t.go}</button>
+      </div>
+      <p id="class-way" class={{ error: isInvalid }} role="status">{statusMessage}</p>
+    </form>
+  {/if}
+{/await}
+
+<style>
+  .link {
+    min-height: var(--target);
+    font-weight: 600;
+  }
+  form {
+    display: grid;
+    flex: 1 1 100%;
+    max-width: 40rem;
+    gap: var(--gap-2);
+  }
+  input {
+    flex: 1 1 10rem;
+    width: auto;
+  }
+  p:empty {
+    display: none;
+  }
+</style>

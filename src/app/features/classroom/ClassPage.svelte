@@ -1,0 +1,79 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte'
+  import { classText as c } from '../../i18n/classroom'
+  import { keepScreenOn } from '../../ui/wakeLock'
+  import ProjectorView from './ProjectorView.svelte'
+  import { ClassClient } from './classClient.svelte'
+  import { ClassHistory } from './classHistory.svelte'
+  import ClassCodeForm from './ClassCodeForm.svelte'
+  import { connectionLostText } from './boardText'
+  import TeacherScreen from './TeacherScreen.svelte'
+  import RewindSlider from './RewindSlider.svelte'
+
+  /**
+   * The class pages that run without a node: the projector view (`#/class`), the teacher's screen
+   * (`#/class/teacher=…`) and the replay (`#/class/past`).
+   */
+  let { hash }: { hash: string } = $props()
+  // The hash does not change while this page is open.
+  // svelte-ignore state_referenced_locally
+  const secret = /\/teacher=([\w-]+)/.exec(hash)?.[1] ?? null
+  // svelte-ignore state_referenced_locally
+  const view = secret !== null ? 'teacher' : hash.includes('/past') ? 'past' : 'wall'
+  const client = view === 'past' ? null : new ClassClient(secret)
+  const classHistory = new ClassHistory()
+  /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
+  const TICK_MS = 500
+  let clock = $state(Date.now())
+  let at = $state<number | null>(null)
+  const timer = setInterval(() => (clock = Date.now()), TICK_MS)
+  onDestroy(() => {
+    clearInterval(timer)
+    client?.stop()
+  })
+
+  $effect(() => (view === 'past' ? undefined : keepScreenOn()))
+
+  const now = $derived(clock + (client?.aheadMs ?? 0))
+  const rewoundTo = $derived(client?.board?.woundTo ?? null)
+  $effect(() => {
+    // The projector view fetches the history only when the teacher rewinds.
+    if (view === 'past' || (view === 'wall' && rewoundTo !== null)) void classHistory.fetch()
+  })
+  const lastFrameAt = $derived(classHistory.frames.at(-1)?.at ?? now)
+  const shownBoard = $derived(view === 'past' ? classHistory.boardAt(at ?? lastFrameAt) : rewoundTo === null ? (client?.board ?? null) : (classHistory.boardAt(rewoundTo) ?? client!.board))
+  const agoMs = $derived(view === 'past' ? lastFrameAt - (at ?? lastFrameAt) : rewoundTo === null ? 0 : now - rewoundTo)
+  const remainingMs = $derived(shownBoard?.experiment && agoMs < 1500 ? Math.max(0, shownBoard.experiment.until - now) : null)
+</script>
+
+<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.letters}` : ''} · Quorumble</title></svelte:head>
+{#if view === 'teacher' && client?.board}
+  <TeacherScreen {client} {now} />
+{:else if shownBoard}
+  <ProjectorView board={shownBoard} {remainingMs} notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null} />
+{:else}
+  <main class="message">
+    <h1 tabindex="-1">{view === 'past' ? c.student.watching : c.title}</h1>
+    <p role="status">{view === 'past' ? c.noPast : client?.error === 'teacher' ? c.notTeacher : client?.error ? c.noServer : c.loading}</p>
+    <div class="actions">
+      <a class="button" href="#/">Quorumble</a>
+      {#if view === 'wall' && client?.error}<ClassCodeForm />{/if}
+    </div>
+  </main>
+{/if}
+{#if view === 'past'}<div class="wind card"><RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} /></div>{/if}
+
+<style>
+  .message {
+    display: grid;
+    gap: var(--gap-4);
+    max-width: 40rem;
+    margin: 12vh auto;
+    padding: var(--gap-4);
+  }
+  .wind {
+    position: sticky;
+    bottom: var(--gap-3);
+    margin: var(--gap-3);
+  }
+</style>

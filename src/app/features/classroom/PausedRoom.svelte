@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { pauseText } from '../../i18n/pause'
+  import { pauseDetail } from './boardText'
+
+  interface Props {
+    missing: readonly string[]
+    onrestart: () => void
+    onnewroom: () => void
+  }
+  /** Tells the teacher that the room is paused, and offers a forced restart or a new room. */
+  let { missing, onrestart, onnewroom }: Props = $props()
+  const text = pauseText.restart
+  let isConfirming = $state(false)
+  const focus = (element: HTMLElement) => element.focus()
+
+  function restart() {
+    isConfirming = false
+    onrestart()
+  }
+</script>
+
+<section class="card" aria-label={pauseText.heading}>
+  <div role="status">
+    <h2>{pauseText.heading}</h2>
+    <p>{pauseDetail(missing)}</p>
+  </div>
+  {#if isConfirming}
+    <h3 tabindex="-1" {@attach focus}>{text.title}</h3>
+    <ul>
+      {#each text.effects as sentence (sentence)}<li>{sentence}</li>{/each}
+    </ul>
+    <p>{text.advice}</p>
+    <div class="actions">
+      <button class="button" type="button" onclick={() => (isConfirming = false)}>{text.wait}</button>
+      <button class="button danger" type="button" onclick={restart}>{text.confirm}</button>
+    </div>
+  {:else}
+    <div class="actions">
+      <button class="button" type="button" onclick={() => (isConfirming = true)}>{text.open}</button>
+      <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--gap-3);
+    border-color: var(--warn);
+    background: var(--warn-soft);
+  }
+  ul {
+    padding-inline-start: 1.25rem;
+    list-style: disc;
+  }
+</style>

@@ -1,0 +1,111 @@
+<script lang="ts">
+  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import type { Hex } from '../../../bridge/hex'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { classText as c } from '../../i18n/classroom'
+  import { avatarAt } from '../../ui/avatars/avatars'
+  import { eyesOf, stateText } from './boardText'
+
+  /**
+   * The teacher's list of students, with those who may need help first. `chosen` holds the students
+   * selected for the next experiment.
+   */
+  let {
+    board,
+    chosen = $bindable(),
+    selectionPrompt,
+    sendCommand
+  }: { board: ClassBoard; chosen: Hex[]; selectionPrompt: string | null; sendCommand: (command: TeacherCommand) => Promise<boolean> } = $props()
+  let open = $state<Hex | null>(null)
+  let name = $state('')
+  const SORT_ORDER = { asleep: 0, gone: 2, here: 1 } as const
+  const hasYetToAnswer = (answered: boolean) => board.question !== null && board.question.counts === null && !answered
+  const students = $derived(
+    [...board.pupils].sort((a, b) => SORT_ORDER[a.state] - SORT_ORDER[b.state] || Number(hasYetToAnswer(b.answered)) - Number(hasYetToAnswer(a.answered)) || a.place - b.place)
+  )
+
+  function toggleEditor(key: Hex, currentName: string) {
+    open = open === key ? null : key
+    name = currentName
+  }
+  async function rename(event: SubmitEvent, who: Hex) {
+    event.preventDefault()
+    if (await sendCommand({ kind: 'rename', who, name })) open = null
+  }
+</script>
+
+<section aria-label={c.students}>
+  <h2>{c.students}</h2>
+  {#if selectionPrompt}<p class="small muted">{selectionPrompt}</p>{/if}
+  {#if students.length === 0}<p class="muted">{c.noStudents}</p>{/if}
+  <ul>
+    {#each students as student (student.publicKey)}
+      <li class={{ open: open === student.publicKey }}>
+        <div class="row">
+          {#if selectionPrompt}<input type="checkbox" aria-label={student.name} value={student.publicKey} bind:group={chosen} />{/if}
+          <Avatar known={avatarAt(student.place)} size="30px" eyes={eyesOf(student)} />
+          <strong translate="no">{student.name}</strong>
+          <span class="small muted">{stateText(student, board)}</span>
+          <button
+            class="button plain icon"
+            type="button"
+            aria-expanded={open === student.publicKey}
+            aria-label={c.more(student.name)}
+            onclick={() => toggleEditor(student.publicKey, student.name)}>{open === student.publicKey ? '✕' : '⋯'}</button
+          >
+        </div>
+        {#if open === student.publicKey}
+          <form class="actions" onsubmit={event => rename(event, student.publicKey)}>
+            <input aria-label={c.newName(student.name)} maxlength="32" required autocomplete="off" bind:value={name} />
+            <button class="button" type="submit">{c.rename}</button>
+            <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'remove', who: student.publicKey, back: false })}>{c.remove}</button>
+          </form>
+        {/if}
+      </li>
+    {/each}
+    {#each board.removed as { publicKey, name } (publicKey)}
+      <li class="row">
+        <span class="muted" translate="no">{name}</span>
+        <span class="small muted">{c.removed}</span>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'remove', who: publicKey, back: true })}>{c.bringBack}</button>
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--gap-2);
+    align-content: start;
+  }
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+  li.open {
+    border-radius: var(--radius-small);
+    background: var(--raised);
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-3);
+    min-height: var(--target);
+  }
+  .row strong {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .row .small {
+    margin-inline-start: auto;
+    white-space: nowrap;
+  }
+  form {
+    padding: 0 var(--gap-2) var(--gap-3);
+  }
+  form input {
+    flex: 1 1 9rem;
+    width: auto;
+  }
+</style>

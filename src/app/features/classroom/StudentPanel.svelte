@@ -1,0 +1,224 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte'
+  import { useApp } from '../../shell/appContext'
+  import { classText as c } from '../../i18n/classroom'
+  import { pauseText } from '../../i18n/pause'
+  import { classModeration } from '../memes/classModeration.svelte'
+  import { eraseAgent } from '../../session/node/replaceNode'
+  import { avatarAt } from '../../ui/avatars/avatars'
+  import { keepScreenOn } from '../../ui/wakeLock'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { Predictions } from './predictions.svelte'
+  import { getNamedRoom, rememberNamedRoom } from './namedRoom'
+  import { StudentClient } from './studentClient.svelte'
+  import ExperimentResult from './ExperimentResult.svelte'
+  import { headline, connectionLostText, pauseDetail } from './boardText'
+
+  /**
+   * The class panel on a student's page, which shows the current question, experiment or result. It
+   * sets `hidesBanner` during an experiment and after the student has been removed from the class.
+   */
+  let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
+  const { session, clock } = useApp()
+  const { student: s } = c
+  const client = new StudentClient(session.tab, () => {
+    session.settings.change({ name: null })
+    void session.tab.restart()
+  })
+  const predictions = new Predictions()
+  onDestroy(() => client.stop())
+
+  const board = $derived(client.board)
+  const me = $derived(board?.pupils.find(({ publicKey }) => publicKey === session.node.status?.publicKey) ?? null)
+  const running = $derived(board?.experiment ?? null)
+  const half = $derived(running?.halves && me?.part ? (me.part === 'left' ? 0 : 1) : null)
+  const remainingMs = $derived(running === null ? 0 : Math.max(0, running.until - clock.seconds - client.aheadMs))
+  const question = $derived(board?.question ?? null)
+  const isQuestionOpen = $derived(question !== null && question.counts === null && running === null && board?.outcome === null)
+  $effect(() => {
+    hidesBanner = running !== null || (board !== null && me === null && !client.isHost)
+    classModeration.hidden = board?.hidden ?? []
+    classModeration.studioLocked = board?.studioLocked ?? false
+  })
+  const isInClass = $derived(me !== null)
+  $effect(() => (isInClass ? keepScreenOn() : undefined))
+  let editing = $state(false)
+  let name = $state('')
+
+  $effect(() => {
+    if (board) predictions.update(board)
+  })
+  /** Each student is asked for a name once per room, regardless of how they joined. */
+  let namedRoomId = $state(getNamedRoom())
+  const needsName = $derived(me !== null && (editing || namedRoomId !== board?.networkId))
+
+  async function saveName(event: SubmitEvent) {
+    event.preventDefault()
+    await client.send({ name })
+    if (client.rejection !== '') return
+    namedRoomId = board!.networkId
+    rememberNamedRoom(namedRoomId)
+    editing = false
+    name = ''
+  }
+  /** Replaces a penalised agent with a new one that has the same name. */
+  async function rejoinAsNewNode() {
+    const displayName = me!.name
+    if ((await eraseAgent(session)).ok) await session.tab.join(null, displayName)
+  }
+  function answer(option: number) {
+    predictions.record(question!.id, option)
+    chosen = option
+    void client.send({ answer: { question: question!.id, option } })
+  }
+  /** Overridden as soon as the student answers, because the board can take a second to update. */
+  let chosen = $derived(question === null ? null : predictions.optionOf(question.id))
+  const dropped = $derived.by(() => {
+    const own = board?.outcome?.halves?.flatMap(({ blocks }) => blocks.filter(({ maker: proposer }) => proposer === me?.publicKey)) ?? []
+    return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
+  })
+</script>
+
+{#if board && me}
+  <section
+    class={['card', 'class', !running && !question && !board.outcome && !needsName && !board.isOver && session.node.status?.reasonCode !== 'penalised' && 'slim']}
+    aria-label={c.title}
+  >
+    <header>
+      <span class="small muted">{s.in(board.letters, board.pupils.length)}</span>
+      <span class="me"><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span>
+    </header>
+    {#if client.isLost}<p class="caution" role="status">{connectionLostText(board)}</p>{/if}
+    {#if running && board.paused}<p class="caution" role="status">{pauseText.heading} {pauseDetail(board.paused.missing)}</p>{/if}
+    {#if board.isOver}
+      {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary {board} score={predictions.score} />{/await}
+    {:else if needsName}
+      <form onsubmit={saveName}>
+        <label for="class-name"><strong>{s.name}</strong></label>
+        <div class="actions">
+          <input id="class-name" maxlength="32" required autocomplete="given-name" placeholder={me.name} bind:value={name} />
+          <button class="button primary" type="submit">{s.keep}</button>
+        </div>
+        {#if client.rejection}<p class="error" role="alert">{client.rejection}</p>{/if}
+      </form>
+    {/if}
+    {#if session.node.status?.reasonCode === 'penalised'}
+      <p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{s.newNode}</button></p>
+    {/if}
+    {#if running}
+      <div role="status">
+        {#if !client.follows}
+          <h2>{s.stepped}</h2>
+        {:else if half !== null && running.halves}
+          <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
+          <p>{s.canMake(board.needed, running.halves[half]!.voters)}</p>
+        {:else if me.part === 'out'}<h2>{s.out}</h2>
+          <p>{s.outMore}</p>
+        {:else if me.part === 'slow'}<h2>{s.slow}</h2>
+          <p>{s.slowMore}</p>
+        {:else if me.part === 'liar'}<h2>{s.byzantine}</h2>
+          <p>{s.byzantineMore}</p>
+        {:else if running.name === 'pause'}
+          <h2>{c.experiments.pause.now}</h2>
+          <p>{c.experiments.pause.nowMore}</p>
+        {:else if running.name === 'lie' && !board.pupils.some(({ part }) => part === 'liar')}
+          <h2>{s.volunteerPrompt}</h2>
+        {:else}<h2>{s.others(headline(board).heading)}</h2>{/if}
+      </div>
+      <p class="flow">
+        {#if running.name === 'lie' && me.part !== 'liar' && !board.pupils.some(({ part }) => part === 'liar')}
+          <button class="button primary" type="button" onclick={() => client.send({ follows: true })}>{s.volunteer}</button>
+        {:else if running.name !== 'lie' || me.part === 'liar'}
+          <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>{client.follows ? s.stepOut : s.stepIn}</button>
+        {/if}
+        <span class="small muted">{c.left(remainingMs)}</span>
+      </p>
+    {:else if isQuestionOpen && question}
+      <h2>{question.text}</h2>
+      <ul class="options">
+        {#each question.options as option, i (i)}
+          <li>
+            <button class={['button', chosen === i && 'primary']} type="button" aria-pressed={chosen === i} onclick={() => answer(i)}
+              ><span aria-hidden="true">{String.fromCharCode(65 + i)}</span>
+              {option}{#if chosen === i}<em>✓ {s.yours}</em>{/if}</button
+            >
+          </li>
+        {/each}
+      </ul>
+      <p class="small muted">{c.answered(question.answers, board.pupils.length)}. {s.answersOpen}</p>
+    {:else if board.outcome || question?.counts}
+      <h2>{headline(board).heading}</h2>
+      <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
+      {#if dropped > 0}<p>{s.yourBlock(dropped)}</p>{/if}
+    {:else if !needsName && !board.isOver}
+      <p class="small muted">
+        {s.teacherCan} <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}>{s.changeName}</button>
+      </p>
+    {/if}
+  </section>
+{:else if board && client.isHost}
+  {#await import('./HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
+{:else if board}
+  <p class="card">{s.removed}</p>
+{/if}
+
+<style>
+  .class {
+    display: grid;
+    gap: var(--gap-3);
+    border-color: var(--accent);
+  }
+  .slim {
+    gap: var(--gap-1) var(--gap-3);
+    padding-block: var(--gap-2);
+  }
+  @media (min-width: 720px) {
+    .slim {
+      grid-template-columns: auto minmax(0, 1fr);
+      align-items: center;
+    }
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2);
+  }
+  .me {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  h2 {
+    font-size: var(--step-2);
+  }
+  form {
+    display: grid;
+    gap: var(--gap-2);
+  }
+  form input {
+    flex: 1 1 12rem;
+    width: auto;
+  }
+  .options {
+    display: grid;
+    gap: var(--gap-2);
+  }
+  .options .button {
+    justify-content: start;
+    width: 100%;
+    min-height: 60px;
+    border-radius: var(--radius);
+    font-size: var(--step-1);
+    text-align: start;
+  }
+  .options em {
+    margin-inline-start: auto;
+    font-size: var(--step-small);
+    font-style: normal;
+  }
+  .result {
+    font-size: 10px;
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { ClassBoard } from '../../../bridge/classroom'
+  import type { MemeView } from '../../../bridge/memes'
+  import { useApp } from '../../shell/appContext'
+  import { classText as c } from '../../i18n/classroom'
+  import MemeImage from '../memes/MemeImage.svelte'
+
+  /** A printable summary of what the student did in class. */
+  let { board, score }: { board: ClassBoard; score: { right: number; all: number } } = $props()
+  const { session } = useApp()
+  const { student: s } = c
+  /** This many memes fit into two rows on a printed page. */
+  const MAX_MEMES_SHOWN = 8
+  /** The most result pages to fetch, which covers the few hundred memes that a class creates. */
+  const MAX_PAGES = 20
+  const me = $derived(session.node.me)
+  let memes = $state.raw<readonly MemeView[]>([])
+
+  async function loadOwnMemes(): Promise<void> {
+    let before: number | null = null
+    for (let pages = 0; pages < MAX_PAGES; pages++) {
+      const page = await session.tab.ask(api => api.memes(before))
+      if (!page.ok) return
+      memes = [...memes, ...page.value.memes.filter(({ automatic, mine }) => mine && !automatic)]
+      before = page.value.next
+      if (before === null) return
+    }
+  }
+  void loadOwnMemes()
+</script>
+
+<div class="certificate">
+  <h2>{s.certificate}</h2>
+  <ul class="did">
+    <li>{s.made(me?.blocksFinal ?? 0)}</li>
+    {#if score.all > 0}<li>{s.guessed(score.right, score.all)}</li>{/if}
+    {#if memes.length > 0}<li>{s.memes(memes.length)}</li>{/if}
+    {#if me}<li>{s.since(me.registeredAt)}</li>{/if}
+  </ul>
+  {#if memes.length > 0}
+    <ul class="memes">
+      {#each memes.filter(({ content, id }) => content && !board.hidden.includes(id)).slice(0, MAX_MEMES_SHOWN) as { id, content, caption } (id)}
+        <li><MemeImage {id} content={content!} {caption} /></li>
+      {/each}
+    </ul>
+  {/if}
+  <p class="small muted">{c.code(board.letters)}, {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}</p>
+  <p class="actions">
+    <button class="button" type="button" onclick={() => print()}>{s.print}</button><a class="button" href="#/class/past" target="_blank">{s.watching}</a>
+  </p>
+</div>
+
+<style>
+  .certificate {
+    display: grid;
+    gap: var(--gap-3);
+  }
+  h2 {
+    font-size: var(--step-2);
+  }
+  .did {
+    display: grid;
+    gap: var(--gap-1);
+    font-size: var(--step-1);
+  }
+  .memes {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(7rem, 1fr));
+    gap: var(--gap-2);
+  }
+  /* Print only the summary, without the rest of the page or the buttons. */
+  @media print {
+    :global(body:has(.certificate) > :not(main)),
+    :global(main:has(.certificate) > :not(:has(.certificate))),
+    .actions {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,354 @@
+<script lang="ts">
+  import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
+  import type { Hex } from '../../../bridge/hex'
+  import { classText as c } from '../../i18n/classroom'
+  import { FAMILIES } from '../../i18n/families'
+  import type { ClassClient } from './classClient.svelte'
+  import { ClassHistory } from './classHistory.svelte'
+  import { isLoopbackAddress, connectionLostText, resultText } from './boardText'
+  import PausedRoom from './PausedRoom.svelte'
+  import PartitionEditor from './PartitionEditor.svelte'
+  import StudentList from './StudentList.svelte'
+  import TeacherMemes from './TeacherMemes.svelte'
+  import RewindSlider from './RewindSlider.svelte'
+
+  /**
+   * The teacher's screen. The lesson card has a single button for the next step, which also ends
+   * any running experiment. All experiments are listed below the card.
+   */
+  let { client, now }: { client: ClassClient; now: number } = $props()
+  const board = $derived(client.board!)
+  const classHistory = new ClassHistory()
+  const HISTORY_POLL_MS = 5000
+  const BLOCK_INTERVALS_MS = [1000, 2000, 4000, 8000] as const
+
+  let picked = $state<ExperimentName | null>(null)
+  let chosen = $state<Hex[]>([])
+  let rejection = $state('')
+  let rulesStatus = $state('')
+  let isConfirmingNewRoom = $state(false)
+  let isOpening = $state(false)
+  let family = $state('')
+  let pace = $state(0)
+  let question = $state('')
+  let answers = $state('')
+
+  $effect(() => {
+    void classHistory.fetch()
+    const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
+    return () => clearInterval(timer)
+  })
+
+  const running = $derived(board.experiment)
+  const about = $derived(board.question?.about ?? null)
+  /**
+   * The lesson step: 0 is idle, 1 collects predictions, 2 runs the experiment, and 3 compares the
+   * predictions with the outcome.
+   */
+  const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
+  const presentCount = $derived(board.pupils.filter(({ state }) => state === 'here').length)
+  const unanswered = $derived(board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name))
+
+  async function sendCommand(command: TeacherCommand): Promise<boolean> {
+    const failure = await client.send(command)
+    rejection = failure ?? ''
+    return failure === null
+  }
+  async function begin(name: ExperimentName) {
+    if (await sendCommand({ kind: 'begin', name, who: picked === name ? chosen : [] })) {
+      picked = null
+      chosen = []
+    }
+  }
+  function ask(name: ExperimentName) {
+    const { ask: text, options } = c.experiments[name]
+    picked = name
+    void sendCommand({ kind: 'ask', about: name, text, options: [...options] })
+  }
+  async function revealAnswers() {
+    if (board.question !== null && board.question.counts === null) await sendCommand({ kind: 'reveal' })
+  }
+  async function askCustomQuestion(event: SubmitEvent) {
+    event.preventDefault()
+    const options = answers.split('\n').filter(option => option.trim() !== '')
+    if (await sendCommand({ kind: 'ask', about: null, text: question, options })) question = answers = ''
+  }
+  async function openNextRoom() {
+    isConfirmingNewRoom = false
+    isOpening = true
+    await sendCommand({ kind: 'next' })
+    isOpening = false
+  }
+  async function changeRules(event: SubmitEvent) {
+    event.preventDefault()
+    const change = { ...(family !== '' && family !== board.family && { family }), ...(pace > 0 && { blockIntervalMs: pace }) }
+    rulesStatus = (await sendCommand({ kind: 'rules', ...change })) ? c.changed : ''
+  }
+</script>
+
+<div class="teacher">
+  <header>
+    <div>
+      <h1 tabindex="-1" translate="no">{c.code(board.letters)}</h1>
+      <p class="muted">{c.here(presentCount)} <span translate="no">{board.address}</span></p>
+      {#if board.address === ''}<p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>{/if}
+      {#if isLoopbackAddress(board.address)}<p class="small caution">{c.onlyHere}</p>{/if}
+    </div>
+    <div class="actions">
+      <a class="button" href="#/class" target="_blank">{c.projector}</a>
+      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}>{isOpening ? c.opening : c.next}</button>
+    </div>
+  </header>
+  {#if isConfirmingNewRoom}
+    <section class="card sure" role="alert" aria-label={c.next}>
+      <p>{c.nextSure}</p>
+      <div class="actions">
+        <button class="button primary" type="button" onclick={openNextRoom}>{c.nextYes}</button>
+        <button class="button" type="button" onclick={() => (isConfirmingNewRoom = false)}>{c.goOn}</button>
+      </div>
+    </section>
+  {/if}
+  <main>
+    {#if board.paused}<PausedRoom missing={board.paused.missing} onrestart={() => sendCommand({ kind: 'restart' })} onnewroom={() => (isConfirmingNewRoom = true)} />{/if}
+    <section class="card lesson" aria-label={c.lesson}>
+      <ol class="steps">
+        {#each c.steps as name, i (name)}<li class={{ now: step === i + 1 }} aria-current={step === i + 1 ? 'step' : undefined}>
+            <span class="mark">{i + 1}</span>
+            {name}
+          </li>{/each}
+      </ol>
+      <div class="do">
+        <div role="status">
+          {#if running}
+            <h2>{c.experiments[running.name].now}</h2>
+            <p class="muted">{c.left(Math.max(0, running.until - now))}</p>
+          {:else if board.outcome}
+            <h2>{resultText(board.outcome).heading}</h2>
+            <p class="muted">{resultText(board.outcome).more}</p>
+          {:else if board.question}
+            <h2>{board.question.text}</h2>
+            <p class="muted">
+              {c.answered(board.question.answers, presentCount)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(', ')} {c.states.thinking}{/if}
+            </p>
+          {:else}
+            <h2>{c.pick}</h2>
+            <p class="muted">{c.pickMore}</p>
+          {/if}
+        </div>
+        {#if running}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'normal' })}>{c.backToNormal}</button>
+        {:else if step === 3 && board.question && !board.question.counts}<button class="button primary big" type="button" onclick={revealAnswers}>{c.compare}</button>
+        {:else if step === 3}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button>
+        {:else if about}<button class="button primary big" type="button" onclick={() => begin(about)}>{c.experiments[about].name}</button>
+        {:else if board.question && !board.question.counts}<button class="button primary big" type="button" onclick={revealAnswers}>{c.compare}</button>
+        {:else if board.question}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button>{/if}
+      </div>
+      {#if rejection}<p class="error" role="alert">{rejection}</p>{/if}
+      {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
+    </section>
+
+    <section aria-label={c.experimentsTitle}>
+      <h2>{c.experimentsTitle}</h2>
+      <ul class="tiles">
+        {#each c.order as name (name)}
+          {@const { name: title, about: what, options } = c.experiments[name]}
+          <li class={['card', picked === name && 'picked', picked === name && name === 'split' && 'wide', running?.name === name && 'running']}>
+            <button
+              class="tile"
+              type="button"
+              aria-pressed={picked === name}
+              disabled={running !== null}
+              onclick={() => ((picked = picked === name ? null : name), (chosen = []))}
+            >
+              <strong>{title}</strong><span class="small muted">{what}</span>
+            </button>
+            {#if picked === name && running === null}
+              {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
+              <div class="actions">
+                {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}>{c.askIt}</button>{/if}
+                <button class="button primary" type="button" onclick={() => begin(name)}>{c.doIt}</button>
+              </div>
+            {/if}
+          </li>
+        {/each}
+      </ul>
+    </section>
+
+    <section class="card">
+      <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
+      <RewindSlider {classHistory} at={board.woundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
+    </section>
+
+    <details class="card">
+      <summary><strong>{c.own}</strong></summary>
+      <form class="stack" onsubmit={askCustomQuestion}>
+        <label>{c.question} <input maxlength="200" required autocomplete="off" bind:value={question} /></label>
+        <label>{c.answers} <textarea rows="3" required bind:value={answers}></textarea></label>
+        <p><button class="button primary" type="submit">{c.sendOwn}</button></p>
+      </form>
+    </details>
+    <details class="card">
+      <summary><strong>{c.rules}</strong></summary>
+      <form class="stack" onsubmit={changeRules}>
+        <label
+          >{c.family}
+          <select bind:value={family}
+            ><option value="">{FAMILIES[board.family]?.question ?? board.family}</option
+            >{#each Object.entries(FAMILIES).filter(([name]) => name !== board.family) as [name, familyInfo] (name)}<option value={name}>{familyInfo.question}</option
+              >{/each}</select
+          ></label
+        >
+        <label
+          >{c.pace}
+          <select bind:value={pace}
+            ><option value={0}>{board.blockIntervalMs / 1000} s</option>{#each BLOCK_INTERVALS_MS.filter(ms => ms !== board.blockIntervalMs) as ms (ms)}<option value={ms}
+                >{ms / 1000} s</option
+              >{/each}</select
+          ></label
+        >
+        <p class="flow"><button class="button primary" type="submit">{c.change}</button> <span role="status">{rulesStatus}</span></p>
+      </form>
+    </details>
+    <TeacherMemes {board} {sendCommand} />
+    <section class="card">
+      <h2>{c.orderTitle}</h2>
+      <label class="check"
+        ><input type="checkbox" checked={board.studioLocked} onchange={event => sendCommand({ kind: 'order', studioLocked: event.currentTarget.checked })} />
+        {c.lockStudio}</label
+      >
+      <label class="check"
+        ><input type="checkbox" checked={board.namesHidden} onchange={event => sendCommand({ kind: 'order', namesHidden: event.currentTarget.checked })} />
+        {c.hideNames}</label
+      >
+      <p class="flow">
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}>{board.isOver ? c.goOn : c.endClass}</button>
+        <span class="small muted">{c.endMore}</span>
+      </p>
+      <p class="small muted">{c.can}</p>
+    </section>
+  </main>
+  <aside class="card">
+    <StudentList {board} bind:chosen selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null} {sendCommand} />
+  </aside>
+</div>
+
+<style>
+  .teacher {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 20rem;
+    gap: var(--gap-4);
+    max-width: var(--page);
+    margin-inline: auto;
+    padding: var(--gap-3) var(--gap-4) var(--gap-6);
+  }
+  header {
+    display: flex;
+    grid-column: 1 / -1;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-3);
+  }
+  h1 {
+    font-size: var(--step-2);
+  }
+  .sure {
+    grid-column: 1 / -1;
+    display: grid;
+    gap: var(--gap-3);
+    border-color: var(--warn);
+  }
+  main {
+    display: grid;
+    gap: var(--gap-4);
+    align-content: start;
+    min-width: 0;
+  }
+  main > section {
+    display: grid;
+    gap: var(--gap-3);
+  }
+  aside {
+    align-self: start;
+  }
+  .steps {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2) var(--gap-4);
+    color: var(--muted);
+  }
+  .steps li {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  .now {
+    color: var(--text);
+    font-weight: 650;
+  }
+  .now .mark {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  .do {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-3) var(--gap-5);
+  }
+  .do > div {
+    flex: 1 1 18rem;
+  }
+  .do h2 {
+    font-size: var(--step-2);
+  }
+  .big {
+    min-height: 56px;
+    padding-inline: var(--gap-5);
+    font-size: var(--step-1);
+  }
+  .tiles {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr));
+    gap: var(--gap-3);
+  }
+  .tiles li {
+    display: grid;
+    gap: var(--gap-2);
+    align-content: start;
+    padding: var(--gap-2);
+  }
+  .wide {
+    grid-column: 1 / -1;
+  }
+  .tile {
+    display: grid;
+    gap: 2px;
+    min-height: 64px;
+    padding: var(--gap-2);
+    border: 0;
+    background: none;
+    text-align: start;
+  }
+  .tile:disabled {
+    color: var(--muted);
+    cursor: not-allowed;
+  }
+  .picked,
+  .running {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  label:not(.check) {
+    display: grid;
+    gap: var(--gap-1);
+    font-weight: 600;
+  }
+  @media (max-width: 899px) {
+    .teacher {
+      grid-template-columns: minmax(0, 1fr);
+      padding-inline: var(--gap-3);
+    }
+  }
+</style>

@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest'
+import { joinCodeOfAddress } from '../../../core/classroom/joinCode'
+import { resolveClassAddress } from './classAddress'
+
+const LETTERS = joinCodeOfAddress('192.168.1.5:8080')!
+const [a, b] = [LETTERS.slice(0, 3), LETTERS.slice(3)]
+
+it.each([
+  LETTERS,
+  LETTERS.toLowerCase(),
+  ` ${a} ${b} `,
+  `${a}-${b}.`,
+  `“${LETTERS}”`,
+  `Class ${LETTERS}`,
+  `\u200b${LETTERS}\n`,
+  Array.from(LETTERS, each => String.fromCodePoint(each.codePointAt(0)! + 0xfee0)).join(''),
+  '192.168.1.5:8080',
+  '192.168.1.5:8080.',
+  ' http://192.168.1.5:8080/ ',
+  '192.168.1.5：8080'
+])('resolves “%s” to the address of the class', typed => {
+  expect(String(resolveClassAddress(typed))).toBe('http://192.168.1.5:8080/')
+})
+
+it('accepts an address with a host name, a path or HTTPS', () => {
+  expect(String(resolveClassAddress('https://school.example/chain/'))).toBe('https://school.example/chain/')
+  expect(String(resolveClassAddress('class.local'))).toBe('http://class.local/')
+})
+
+it.each([
+  ['', 'count'],
+  ['KXT', 'count'],
+  ['KXTWRM2', 'count'],
+  ['KXTWR8', 'count'],
+  ['КХТВРМ', 'count'],
+  ['NEBOLO', 'named'],
+  ['javascript:alert(1)', 'count'],
+  ['you@192.168.1.5', 'count']
+])('rejects “%s” with the error %s', (typed, error) => {
+  expect(resolveClassAddress(typed)).toBe(error)
+})
+
+it('reports six-letter codes that encode no address as unknown', () => {
+  const consonants = Array.from('BCDFGHJKLMNPQRSTVWXYZ')
+  const unknownCodes = consonants.flatMap(x => consonants.map(y => `${x}${y}BBBB`)).filter(each => resolveClassAddress(each) === 'unknown')
+  expect(unknownCodes.length).toBeGreaterThan(30)
+})

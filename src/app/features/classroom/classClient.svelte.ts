@@ -1,0 +1,77 @@
+/**
+ * The class client of the projector view and the teacher's screen. It polls for the board and sends
+ * the teacher's commands.
+ */
+import type { ClassBoard, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
+import { askClass } from './classTransport'
+
+/**
+ * The poll interval is short, because students expect to appear on the projector as soon as they
+ * join.
+ */
+const POLL_INTERVAL_MS = 250
+/** The longer delay after an error avoids flooding a server that is restarting. */
+const RETRY_MS = 2000
+const REQUEST_TIMEOUT_MS = 10_000
+
+export class ClassClient {
+  board = $state.raw<ClassBoard | null>(null)
+  /**
+   * The current connection error:
+   * - `server`: no class server responds.
+   * - `lost`: the server has stopped responding.
+   * - `teacher`: the teacher's secret is wrong.
+   */
+  error = $state<'server' | 'lost' | 'teacher' | null>(null)
+  /** How far the class's clock is ahead of this device's clock. */
+  aheadMs = $state(0)
+  #isStopped = false
+
+  /** @param secret the secret from the teacher's address, or null for the projector view */
+  constructor(readonly secret: string | null) {
+    void this.#poll()
+  }
+
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  async #poll(): Promise<void> {
+    while (!this.#isStopped) {
+      await this.#request(null)
+      await new Promise(resolve => setTimeout(resolve, this.error === null ? POLL_INTERVAL_MS : RETRY_MS))
+    }
+  }
+
+  /**
+   * @returns null on success, otherwise the reason for the rejection (empty if the connection
+   *   failed)
+   */
+  async send(command: TeacherCommand): Promise<string | null> {
+    return this.#request(command)
+  }
+
+  async #request(command: TeacherCommand | null): Promise<string | null> {
+    const { secret } = this
+    const since = this.board?.serial ?? 0
+    const requestText = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
+    try {
+      const call = secret === null ? ({ ask: 'board', since, wall: true } as const) : ({ ask: 'words', text: requestText } as const)
+      const { body, status } = await askClass(call, command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS)
+      if (status === 403) this.error = 'teacher'
+      if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
+      const { board, now } = body as ClassUpdate
+      this.error = null
+      this.aheadMs = now - Date.now()
+      if (board !== null) this.board = board
+      return null
+    } catch {
+      return this.#fail(this.board === null ? 'server' : 'lost')
+    }
+  }
+
+  #fail(error: 'server' | 'lost'): string {
+    this.error = error
+    return ''
+  }
+}

@@ -1,0 +1,66 @@
+/**
+ * The history of a class as timestamped boards: either the last ten minutes or the contents of a
+ * saved file.
+ */
+import type { ClassBoard, ClassFrame } from '../../../bridge/classroom'
+import { askClass } from './classTransport'
+
+/** The format marker that distinguishes a saved class from other files. */
+const FORMAT = 'quorumble-class'
+/** The largest file accepted. Ten minutes of a full class take a few megabytes. */
+const MAX_FILE_BYTES = 64 * 1024 * 1024
+const REQUEST_TIMEOUT_MS = 7000
+/** How long frames are retained, which matches the server's retention. */
+const RETENTION_MS = 600_000
+
+export class ClassHistory {
+  frames = $state.raw<readonly ClassFrame[]>([])
+
+  async fetch(): Promise<void> {
+    const reply = await askClass({ ask: 'past', after: this.frames.at(-1)?.at ?? 0 }, REQUEST_TIMEOUT_MS).catch(() => null)
+    if (reply?.status !== 200) return
+    const all = [...this.frames, ...(reply.body as ClassFrame[])]
+    const last = all.at(-1)
+    // Drop expired frames, and those of an earlier room so that a new class starts with no history.
+    this.frames = all.filter(({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - RETENTION_MS)
+  }
+
+  /**
+   * Loads a saved class.
+   * @returns false if the file is not a saved class or has no frames
+   */
+  async open(file: File): Promise<boolean> {
+    if (file.size > MAX_FILE_BYTES) return false
+    try {
+      const { format, frames } = JSON.parse(await file.text()) as { format?: unknown; frames?: unknown }
+      if (format !== FORMAT || !Array.isArray(frames) || !frames.every(isFrame)) return false
+      this.frames = frames
+      return frames.length > 0
+    } catch {
+      return false
+    }
+  }
+
+  get text(): string {
+    return JSON.stringify({ format: FORMAT, version: 1, frames: this.frames })
+  }
+
+  /** Returns the latest board at `time`, or the first board if `time` precedes all frames. */
+  boardAt(time: number): ClassBoard | null {
+    return (this.frames.findLast(frame => frame.at <= time) ?? this.frames[0])?.board ?? null
+  }
+
+  /** The times at which an experiment started or ended, for the markers on the slider. */
+  get markers(): number[] {
+    return this.frames.flatMap(({ at, board }, i) => {
+      const previous = this.frames[i - 1]?.board
+      return previous !== undefined && previous.experiment?.since !== board.experiment?.since ? [at] : []
+    })
+  }
+}
+
+function isFrame(value: unknown): value is ClassFrame {
+  const { at, board } = (value ?? {}) as Partial<ClassFrame>
+  const { blocks, letters, pupils: students } = (board ?? {}) as Partial<ClassBoard>
+  return typeof at === 'number' && typeof letters === 'string' && Array.isArray(students) && Array.isArray(blocks)
+}

@@ -1,0 +1,42 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { CLASS_CHANNEL } from '../../../bridge/classroom'
+
+const BOARD = { ask: 'board', since: 3, wall: true }
+const json = (body, status = 200) => new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
+const htmlPage = status => new Response('<p>Sorry</p>', { status, headers: { 'content-type': 'text/html' } })
+let requestedUrls, respond, askClass
+
+describe('class transport', () => {
+  beforeEach(async () => {
+    requestedUrls = []
+    vi.stubGlobal('document', { baseURI: 'https://school.example/q/' })
+    vi.stubGlobal('fetch', async url => {
+      requestedUrls.push(String(url))
+      return respond()
+    })
+    vi.resetModules()
+    ;({ askClass } = await import('./classTransport'))
+    return () => vi.unstubAllGlobals()
+  })
+
+  it('sends requests to the page’s server, and treats a proxy’s error page as a failure', async () => {
+    respond = () => json({ board: null })
+    expect(await askClass(BOARD, 100)).toEqual({ status: 200, body: { board: null } })
+    await askClass({ ask: 'past', after: 7 }, 100)
+    expect(requestedUrls).toEqual(['https://school.example/q/api/class?wall&since=3', 'https://school.example/q/api/class/past?after=7'])
+    respond = () => htmlPage(502)
+    await expect(askClass(BOARD, 100)).rejects.toThrow()
+    respond = () => json({ code: 'no-class' }, 409)
+    expect(await askClass(BOARD, 100)).toMatchObject({ status: 409 })
+  })
+
+  it('falls back to a tab of this browser on a static host, and then stops querying the host', async () => {
+    respond = () => htmlPage(200)
+    await expect(askClass(BOARD, 50), 'no tab hosts a class').rejects.toThrow('no tab replied')
+    const tab = new BroadcastChannel(CLASS_CHANNEL)
+    tab.onmessage = ({ data }) => data.say === 'ask' && tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: data.call } })
+    for (let i = 0; i < 2; i++) expect(await askClass(BOARD, 2000)).toEqual({ status: 200, body: BOARD })
+    expect(requestedUrls).toHaveLength(2)
+    tab.close()
+  })
+})

@@ -1,0 +1,96 @@
+/**
+ * Sends a page's requests to its room's class. Requests go over HTTP to the server that served the
+ * page or, if there is none, to the tab of this browser that founded the room.
+ */
+import { CLASS_CHANNEL } from '../../../bridge/classroom'
+import type { ClassChannelMessage, ClassCall, ClassReply } from '../../../bridge/classroom'
+
+/** The reply used when the host has no class API. */
+const NOT_FOUND: ClassReply = { status: 404, body: null }
+
+/**
+ * Whether the page has a server, or null if not yet known. This holds for as long as the page is
+ * open.
+ */
+let hasServer: boolean | null = null
+
+/** Records what this tab's node has already found out, which saves an HTTP request. */
+export function setHasServer(has: boolean): void {
+  hasServer = has
+}
+
+let resolveServerAbsent = (): void => undefined
+/**
+ * Resolves once the page is known to have no server. A class can then only be at another address or
+ * among this browser's tabs.
+ */
+export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = resolve))
+
+/**
+ * Sends a request to the class. The promise rejects if no reply arrives in time.
+ * @returns the reply; status 404 means that the host has no class API
+ */
+export async function askClass(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  if (hasServer !== false) {
+    const reply = await requestOverHttp(call, timeoutMs)
+    if (hasServer === true || reply.status !== 404) {
+      hasServer = true
+      return reply
+    }
+  }
+  resolveServerAbsent()
+  const reply = await requestOverChannel(call, timeoutMs)
+  hasServer = false
+  return reply
+}
+
+async function requestOverHttp(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const url = new URL('api/class', document.baseURI)
+  if (call.ask === 'past') {
+    url.pathname += '/past'
+    url.search = `after=${call.after}`
+  }
+  if (call.ask === 'board') url.search = `${call.wall ? 'wall&' : ''}since=${call.since}`
+  const init = call.ask === 'words' ? { method: 'POST', body: call.text } : {}
+  const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
+  // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
+  // JSON.
+  const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
+  if (isJson) return { status: response.status, body: await response.json() }
+  // A reverse proxy sends its own error page when the server behind it is down.
+  if (response.status >= 500) throw new Error(response.statusText)
+  return NOT_FOUND
+}
+
+function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const id = [...crypto.getRandomValues(new Uint32Array(2))].join('-')
+  const channel = new BroadcastChannel(CLASS_CHANNEL)
+  return new Promise<ClassReply>((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), timeoutMs)
+    channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
+      if (data.say !== 'answer' || data.id !== id) return
+      clearTimeout(timer)
+      resolve(data.reply)
+    }
+    channel.postMessage({ say: 'ask', id, call } satisfies ClassChannelMessage)
+  }).finally(() => channel.close())
+}
+
+/**
+ * Calls `listener` when a browser-only class opens (`open`) or a new room replaces its room
+ * (`next`).
+ * @returns a function that stops listening
+ */
+export function onTabClassEvent(listener: (what: 'open' | 'next') => void): () => void {
+  let channel: BroadcastChannel
+  try {
+    channel = new BroadcastChannel(CLASS_CHANNEL)
+  } catch {
+    // Firefox throws here when cookies are blocked. A class on a server works without a channel.
+    return () => undefined
+  }
+  channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
+    if (data.say === 'open' || data.say === 'next') listener(data.say)
+  }
+  return () => channel.close()
+}

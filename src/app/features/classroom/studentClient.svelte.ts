@@ -1,0 +1,222 @@
+/**
+ * The class client of a student's page. It reports the student's presence, answers and chain, and
+ * passes the class's network commands to the node, which applies them at its network port. While
+ * there is no class, it polls slowly for one.
+ *
+ * Without a server, the tab that founded the room hosts the class and is not a student.
+ */
+import type { ClassBoard, ClassCall, ClassUpdate, ClassReply, StudentMessage, SignedPayload } from '../../../bridge/classroom'
+import type { Status } from '../../../bridge/views'
+import type { TabNode } from '../../session/node/tabNode.svelte'
+import { askClass, onTabClassEvent, setHasServer } from './classTransport'
+
+/** How often the node's state is reported during a class. The projector lags by a second or two. */
+const REPORT_INTERVAL_MS = 1000
+/**
+ * How often to check whether a class has started. The interval is long because most rooms never
+ * have one.
+ */
+const DISCOVERY_INTERVAL_MS = 5000
+/** The retry delay while the node is starting and cannot sign its first message yet. */
+const STARTUP_RETRY_MS = 50
+/** A request that gets no reply within this time is retried. */
+const REQUEST_TIMEOUT_MS = 8000
+
+/**
+ * Sends a request. A server that is still starting returns a 5xx status, which is treated as no
+ * reply.
+ */
+async function request(call: ClassCall): Promise<ClassReply> {
+  const reply = await askClass(call, REQUEST_TIMEOUT_MS)
+  if (reply.status >= 500) throw new Error(`the class server responded with status ${reply.status}`)
+  return reply
+}
+
+/** A class that the join form has found and that `StudentClient` has not yet taken over. */
+interface DiscoveredClass {
+  /** The network id of the class's room. */
+  networkId: string
+  /** How far the class's clock is ahead of this device's clock. */
+  aheadMs: number
+  /**
+   * The token that identifies this page to the class, or null if the page has not registered yet.
+   */
+  token: string | null
+}
+
+let discovered: DiscoveredClass | null = null
+
+export function rememberDiscoveredClass({ board, now }: ClassUpdate): void {
+  discovered = board && { networkId: board.networkId, aheadMs: now - Date.now(), token: null }
+}
+
+/**
+ * Registers the student while the node is still starting. The key is available about a second
+ * before the node runs, so the name appears on the projector sooner. If this fails, `StudentClient`
+ * registers the student later.
+ */
+export async function announceName(tab: TabNode, name: string): Promise<void> {
+  while (tab.phase === 'starting' && discovered?.token === null) {
+    const joining = discovered
+    const signed = await tab.startingApi?.classroom({ say: JSON.stringify({ at: Date.now() + joining.aheadMs, name }) })
+    if (signed?.ok === true && signed.value !== null && 'text' in signed.value) {
+      const reply = await request(toClassCall(signed.value))
+      if (reply.status === 200) joining.token = (reply.body as ClassUpdate).token ?? null
+      return
+    }
+    await new Promise(resolve => setTimeout(resolve, STARTUP_RETRY_MS))
+  }
+}
+
+const toClassCall = (body: StudentMessage | SignedPayload): ClassCall => ({ ask: 'words', text: JSON.stringify(body) })
+
+export class StudentClient {
+  board = $state.raw<ClassBoard | null>(null)
+  /** Why the class rejected the last message, or empty if it was accepted. */
+  rejection = $state('')
+  aheadMs = $state(0)
+  follows = $state(true)
+  /** Whether the last request to the class failed. */
+  isLost = $state(false)
+  /** Whether this tab founded the room, in which case it hosts the class and is not a student. */
+  isHost = $state(false)
+  /** The student's input that has not reached the class yet. */
+  #unsent: Partial<StudentMessage> = {}
+  #token: string | null = null
+  #hasActiveCommand = false
+  #isStopped = false
+  #isStarting = true
+  #since = 0
+
+  readonly #unsubscribe: () => void
+
+  /** @param onnext called when a new room replaces this browser-only room */
+  constructor(
+    readonly tab: TabNode,
+    onnext: () => void
+  ) {
+    this.#unsubscribe = onTabClassEvent(event => {
+      if (!tab.ownNetwork) return
+      if (event === 'next') onnext()
+      else void this.#sync()
+    })
+    void this.#poll()
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#unsubscribe()
+  }
+
+  async #poll(): Promise<void> {
+    while (!this.#isStopped) {
+      await this.#sync()
+      const pauseMs = this.board !== null ? REPORT_INTERVAL_MS : this.#isStarting ? STARTUP_RETRY_MS : DISCOVERY_INTERVAL_MS
+      await new Promise(resolve => setTimeout(resolve, pauseMs))
+    }
+  }
+
+  /** Immediately sends a name, an answer or whether the node takes part in the experiment. */
+  async send(message: Partial<StudentMessage>): Promise<void> {
+    if (message.follows !== undefined) this.follows = message.follows
+    this.#unsent = { ...this.#unsent, ...message }
+    await this.#sync()
+  }
+
+  async #sync(): Promise<void> {
+    const message = this.#unsent
+    this.#unsent = {}
+    try {
+      const isDelivered = await this.#exchange(message)
+      this.isLost = false
+      if (isDelivered) return
+    } catch {
+      this.isLost = true
+    }
+    // Queue the message again. Input that arrived in the meantime is newer and takes precedence.
+    this.#unsent = { ...message, ...this.#unsent }
+  }
+
+  /** @returns whether the class received the message and either accepted or rejected it */
+  async #exchange(message: Partial<StudentMessage>): Promise<boolean> {
+    const { status } = this.tab.view
+    if (status === null) return false
+    setHasServer(this.tab.server?.networkId != null)
+    this.isHost = this.tab.ownNetwork && status.room.authority?.mine === true
+    if (this.isHost) return this.#pollAsHost()
+    const token = this.#token ?? (await this.#register(status))
+    if (token === null) return false
+    // Ask the worker, whose view of the chain stays current even while the page is hidden.
+    const result = await this.tab.ask(api => api.classroom({ tell: 'blocks' }))
+    const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
+    const reply = await request(toClassCall({ token, since: this.#since, report, ...message }))
+    if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
+    else if (reply.status === 400) this.rejection = (reply.body as { message: string }).message
+    // The class has restarted or no longer knows this token, so the page must register again.
+    else if (reply.status === 403) this.#token = null
+    else this.#reset()
+    return reply.status === 200 || reply.status === 400
+  }
+
+  /** Polls the class that this tab's own node hosts. */
+  async #pollAsHost(): Promise<boolean> {
+    await this.tab.ask(api => api.classroom({ host: true }))
+    this.#isStarting = false
+    const { body } = await request({ ask: 'board', since: this.#since, wall: false })
+    const { board, now } = body as ClassUpdate
+    this.aheadMs = now - Date.now()
+    if (board !== null) {
+      this.board = board
+      this.#since = board.serial
+    }
+    return true
+  }
+
+  /**
+   * Registers with the class.
+   * @returns the token, or null if this room has no class or registration failed
+   */
+  async #register({ name, networkId }: Status): Promise<string | null> {
+    if (discovered === null) {
+      const { body, status } = await request({ ask: 'board', since: 0, wall: false })
+      if (status === 200) rememberDiscoveredClass(body as ClassUpdate)
+    }
+    const target = discovered
+    // Use the discovered class only once, because a different one may be running at the next
+    // attempt.
+    discovered = null
+    this.#isStarting = false
+    if (target?.networkId !== networkId) return this.#reset()
+    if (target.token !== null) return (this.#token = target.token)
+    const signed = await this.tab.ask(api => api.classroom({ say: JSON.stringify({ at: Date.now() + target.aheadMs, name }) }))
+    this.#isStarting = !signed.ok
+    if (!signed.ok || signed.value === null || 'blocks' in signed.value) return null
+    const reply = await request(toClassCall(signed.value))
+    if (reply.status !== 200) return this.#reset()
+    const update = reply.body as ClassUpdate
+    this.#token = update.token ?? null
+    await this.#applyUpdate(update)
+    return this.#token
+  }
+
+  #reset(): null {
+    this.#token = this.board = null
+    this.#since = 0
+    return null
+  }
+
+  async #applyUpdate({ board, now, wish: command }: ClassUpdate): Promise<void> {
+    this.rejection = ''
+    this.aheadMs = now - Date.now()
+    if (board !== null) {
+      if (board.experiment?.since !== this.board?.experiment?.since) this.follows = true
+      this.board = board
+      this.#since = board.serial
+    }
+    const follow = this.follows ? command : null
+    if (follow === null && !this.#hasActiveCommand) return
+    this.#hasActiveCommand = follow !== null
+    const servers = this.tab.ownNetwork ? null : (this.tab.server?.relays ?? []).map(relay => relay.split('/p2p/')[1] ?? '')
+    await this.tab.ask(api => api.classroom({ follow, servers }))
+  }
+}

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import { provideApp, useApp } from '../../shell/appContext'
+  import { avatarAt } from '../../ui/avatars/avatars'
+
+  /**
+   * Gives child components an avatar lookup for lab nodes, which have numbers instead of public
+   * keys. `joinIndices` maps each node to its position in a room's join order, which selects its
+   * avatar. By default, the node's number is used.
+   */
+  let { joinIndices = [], children }: { joinIndices?: readonly number[]; children: Snippet } = $props()
+
+  const app = useApp()
+  const avatarOf = (node: string) => avatarAt(joinIndices[Number(node)] ?? Number(node))
+  provideApp({ ...app, session: Object.create(app.session, { view: { value: { avatarOf } } }) as typeof app.session })
+</script>
+
+{@render children()}

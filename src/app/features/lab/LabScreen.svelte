@@ -1,0 +1,46 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { parseLabLink } from '../../../bridge/labLink'
+  import { useApp } from '../../shell/appContext'
+  import type { Route } from '../../shell/routes'
+  import Workspace from './Workspace.svelte'
+  import AvatarProvider from './AvatarProvider.svelte'
+  import { LEVELS } from './levels/levels'
+  import Lessons from './lessons/Lessons.svelte'
+  import { parseLabPath } from './labRoutes'
+  import LevelMap from './levels/LevelMap.svelte'
+  import RoomReplay from './roomReplay/RoomReplay.svelte'
+  import FlawedRuleWorkspace from './flawedRules/FlawedRuleWorkspace.svelte'
+
+  /**
+   * The Lab screen. It offers rewindable simulations of real nodes (free experiments, levels,
+   * lessons and flawed rules) and a replay of the real room's last few minutes.
+   */
+  let { route }: { route: Extract<Route, { screen: 'lab' }> } = $props()
+
+  const { session } = useApp()
+  // When the user navigates away, `route` changes before this screen is destroyed. Keep showing the
+  // last lab route until then.
+  let lastLabRoute = untrack(() => route)
+  const shownRoute = $derived.by(() => {
+    if ((route as Route).screen === 'lab') lastLabRoute = route
+    return lastLabRoute
+  })
+  const page = $derived(parseLabPath(shownRoute.path))
+</script>
+
+{#if page.show === 'room'}
+  <RoomReplay />
+{:else}
+  <AvatarProvider joinIndices={parseLabLink(shownRoute.query)?.cast?.places}>
+    {#if page.show === 'levels'}
+      <LevelMap />
+    {:else if page.show === 'lessons' || page.show === 'lesson'}
+      {#key shownRoute.path}<Lessons {session} number={page.show === 'lesson' ? page.number : null} />{/key}
+    {:else if page.show === 'rules' || page.show === 'rule'}
+      {#key shownRoute.path}<FlawedRuleWorkspace {session} id={page.show === 'rule' ? page.id : null} seed={page.show === 'rule' ? page.seed : null} />{/key}
+    {:else}
+      {#key `${shownRoute.path}?${shownRoute.query}`}<Workspace {session} query={shownRoute.query} level={page.show === 'level' ? LEVELS[page.number - 1]! : null} />{/key}
+    {/if}
+  </AvatarProvider>
+{/if}

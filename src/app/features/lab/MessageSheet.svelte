@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { LabAction, LabMessageId } from '../../../bridge/lab'
+  import { t } from '../../i18n'
+  import { labText } from '../../i18n/lab'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { DELAY_MS, messageFaults } from './faults'
+  import type { Lab } from './labState.svelte'
+  import { ARRIVED } from './moment'
+
+  /** Describes the selected message and offers the faults that can be applied to it. */
+  let { lab, message }: { lab: Lab; message: LabMessageId } = $props()
+
+  const trace = $derived(lab.trace!)
+  const { names } = $derived(trace.room)
+  const index = $derived(lab.chosenMessage)
+  const to = $derived(names[message.to]!)
+  const description = $derived.by(() => {
+    const { message: text } = labText
+    if (message.kind === 'block' || index === null) return text.block(message.height, to)
+    return text.about(names[trace.blocks[trace.messages.block[index]!]!.maker]!, message.height, to)
+  })
+  const arrivalText = $derived.by(() => {
+    const { message: text } = labText
+    if (index === null) return ''
+    const { sentAt, arriveAt, fate } = trace.messages
+    if (sentAt[index]! > lab.at) return text.later(sentAt[index]! - lab.at)
+    if (fate[index] !== ARRIVED) return text.never
+    return arriveAt[index]! > lab.at ? text.arrives(arriveAt[index]! - lab.at) : text.arrived
+  })
+  const addFault = (act: LabAction) => lab.setFaults([...lab.script.acts, act])
+
+  const acts = $derived(messageFaults(message))
+  const faultOptions = $derived([
+    { key: 'D', text: labText.message.lose, note: labText.message.loseNote(to), act: acts.d },
+    { key: 'L', text: labText.message.late, note: labText.message.lateNote(DELAY_MS), act: acts.l },
+    { key: '2', text: labText.message.twice, note: labText.message.twiceNote(to), act: acts[2] },
+    { key: 'C', text: labText.message.change, note: labText.message.changeNote(to), act: acts.c }
+  ])
+</script>
+
+<section class="sheet" aria-label={labText.message.title(names[message.from]!, message.kind)}>
+  <header>
+    <h2><Avatar publicKey={String(message.from)} size="30px" /> {labText.message.title(names[message.from]!, message.kind)}</h2>
+    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
+  </header>
+  <p class="muted">{description} {arrivalText}</p>
+  <ul>
+    {#each faultOptions as { key, text, note, act } (key)}
+      <li>
+        <button type="button" onclick={() => addFault(act)}>
+          <span><b>{text}</b><small>{note}</small></span>
+          <kbd>{key}</kbd>
+        </button>
+      </li>
+    {/each}
+  </ul>
+  <button class="button plain" type="button" onclick={() => lab.chooseNext()}>{labText.message.next} <kbd>M</kbd></button>
+</section>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--gap-1);
+    margin-top: var(--gap-2);
+  }
+  li button {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-3);
+    width: 100%;
+    min-height: 52px;
+    padding: var(--gap-1) var(--gap-3);
+    border: 0;
+    border-radius: var(--radius);
+    background: var(--raised);
+    text-align: start;
+    line-height: 1.3;
+  }
+  li button:hover {
+    background: var(--accent-soft);
+  }
+  b,
+  small {
+    display: block;
+  }
+  small {
+    color: var(--muted);
+  }
+</style>

@@ -1,0 +1,136 @@
+<script lang="ts">
+  import { FATES } from '../../../bridge/lab'
+  import type { LabAction } from '../../../bridge/lab'
+  import { t } from '../../i18n'
+  import { labText } from '../../i18n/lab'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { endFault, nodeFaults, slowdownAt, togglePartitionSide } from './faults'
+  import type { Lab } from './labState.svelte'
+  import { FINAL_VOTE, messageNameOf, outageAt, VOTE } from './moment'
+
+  /**
+   * Shows what the selected node knows at the current time and what it is waiting for, and offers
+   * the faults that can be applied to it.
+   */
+  let { lab, node }: { lab: Lab; node: number } = $props()
+
+  const trace = $derived(lab.trace!)
+  const moment = $derived(lab.moment!)
+  const nodeState = $derived(moment.nodeStates[node]!)
+  const { names, quorum } = $derived(trace.room)
+  const outage = $derived(outageAt(lab.script, node, lab.at))
+  const slowdown = $derived(slowdownAt(lab.script, node, lab.at))
+
+  const statusText = $derived.by(() => {
+    const { node: text } = labText
+    if (nodeState.isDown) return text.out
+    if (moment.timeline === null) return text.idle
+    if (nodeState.isFinal) return text.final(moment.timeline.height)
+    return nodeState.isNotarised ? text.waitsFinal(quorum - nodeState.finalVotes.length) : text.waits(quorum - nodeState.votes.length)
+  })
+
+  interface VoteRow {
+    from: number
+    text: string
+    tone: 'in' | 'flying' | 'none'
+    index: number | null
+  }
+  /**
+   * One row per voter for the node's current phase: votes until it has notarised the block, and
+   * commit votes afterwards.
+   */
+  const votes = $derived.by((): VoteRow[] => {
+    const { messages: m } = trace
+    const kind = nodeState.isNotarised ? FINAL_VOTE : VOTE
+    const received = nodeState.isNotarised ? nodeState.finalVotes : nodeState.votes
+    return names.map((_, from): VoteRow => {
+      if (received.includes(from)) return { from, text: from === node ? labText.node.own : labText.node.arrived, tone: 'in', index: null }
+      const index = moment.inFlight.find(i => m.from[i] === from && m.to[i] === node && m.kind[i] === kind && m.block[i] === moment.leadingBlock) ?? null
+      if (index === null) return { from, text: labText.node.none, tone: 'none', index }
+      const isLost = m.fate[index] !== FATES.indexOf('arrived')
+      return { from, text: isLost ? labText.node.lost : labText.node.in(m.arriveAt[index]! - lab.at), tone: 'flying', index }
+    })
+  })
+
+  const { acts } = $derived(lab.script)
+  const faults = $derived(nodeFaults(node, lab.at))
+  const addFault = (act: LabAction) => lab.setFaults([...acts, act])
+  const stopFault = (act: LabAction) => lab.setFaults(endFault(acts, act, lab.at))
+</script>
+
+<section class="sheet" aria-label={labText.node.title(names[node]!)}>
+  <header>
+    <h2><Avatar publicKey={String(node)} size="30px" eyes={nodeState.isDown ? 'crossed' : 'open'} /> {labText.node.title(names[node]!)}</h2>
+    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
+  </header>
+  <p class="muted">{statusText}</p>
+  {#if moment.leadingBlock !== null && !nodeState.isDown && !nodeState.isFinal}
+    <ul>
+      {#each votes as { from, text, tone, index } (from)}
+        <li>
+          <Avatar publicKey={String(from)} />
+          {names[from]}
+          {#if index !== null}
+            <button type="button" class={tone} onclick={() => (lab.chosen = { message: messageNameOf(trace, index) })}>{text}</button>
+          {:else}<span class={tone}>{text}</span>{/if}
+        </li>
+      {/each}
+    </ul>
+  {/if}
+  {#if moment.timeline !== null && !nodeState.isDown && nodeState.blocks.length < moment.timeline.blocks.length}<p class="muted small">
+      {labText.node.knows(nodeState.blocks.length, moment.timeline.blocks.length)}
+    </p>{/if}
+  {#if (trace.convicted.get(node) ?? Infinity) <= lab.at}<p class="bad">{labText.node.convicted}</p>{/if}
+  <div class="deeds">
+    {#if outage !== null}<button class="button wide" type="button" onclick={() => stopFault(outage)}>{labText.node.back} <kbd>O</kbd></button>
+    {:else}
+      <button class="button" type="button" onclick={() => addFault(faults.o)}>{labText.node.off} <kbd>O</kbd></button>
+      {#if slowdown}<button class="button" type="button" onclick={() => stopFault(slowdown)}>{labText.node.fast} <kbd>S</kbd></button>
+      {:else}<button class="button" type="button" onclick={() => addFault(faults.s)}>{labText.node.slow} <kbd>S</kbd></button>{/if}
+      <button class="button" type="button" onclick={() => addFault(faults.f)}>{labText.node.forget} <kbd>F</kbd></button>
+      <button class="button" type="button" onclick={() => lab.setFaults(togglePartitionSide(lab.script, node, lab.at))}
+        >{moment.partition === null ? labText.node.alone : labText.node.across} <kbd>T</kbd></button
+      >
+      <p class="muted small">{labText.node.byzantine}</p>
+      <button class="button third" type="button" onclick={() => addFault(faults.x)}>{labText.node.two} <kbd>X</kbd></button>
+      <button class="button third" type="button" onclick={() => addFault(faults.v)}>{labText.node.quiet} <kbd>V</kbd></button>
+      <button class="button third" type="button" onclick={() => addFault(faults.h)}>{labText.node.height} <kbd>H</kbd></button>
+    {/if}
+  </div>
+</section>
+
+<style>
+  ul {
+    display: grid;
+  }
+  li {
+    display: grid;
+    grid-template-columns: auto 1fr auto;
+    align-items: center;
+    gap: var(--gap-2);
+    min-height: 28px;
+    font-size: var(--step-small);
+    font-weight: 600;
+  }
+  li button {
+    min-height: 26px;
+    padding: 0 var(--gap-2);
+    border: 0;
+    border-radius: 99px;
+    background: var(--accent-soft);
+    font-weight: 600;
+  }
+  .in {
+    color: var(--good);
+  }
+  .flying {
+    color: var(--accent);
+  }
+  .none {
+    color: var(--muted);
+    font-weight: 400;
+  }
+  .bad {
+    color: var(--bad);
+  }
+</style>

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { messageOf } from '../../../../bridge/errorMessage'
+  import { scriptWithCastNames } from '../../../../bridge/labLink'
+  import { t } from '../../../i18n'
+  import { labText } from '../../../i18n/lab'
+  import CodeEditor from '../../agent/editor/CodeEditor.svelte'
+  import type { Lab } from '../labState.svelte'
+  import { exampleOf, type ExampleName } from './examples'
+
+  /**
+   * An editor for the user's custom rules, shown beside the diagram. `rulesSource` is the text in
+   * the editor.
+   */
+  let { lab, rulesSource = $bindable(), onclose, oncompare }: { lab: Lab; rulesSource: string; onclose: () => void; oncompare: () => void } = $props()
+
+  const { own: text } = labText
+  const EXAMPLES: readonly ExampleName[] = ['rank', 'taste', 'lie']
+
+  let isChecking = $state(false)
+  let rejection = $state<{ line: number | null; message: string } | null>(null)
+  const current = $derived(lab.script.own ?? null)
+  /** The first error that the script raised during the run. */
+  const runtimeError = $derived((void lab.version, current === null ? null : lab.trace!.scriptError))
+  const problem = $derived(rejection ?? (runtimeError === null ? null : { line: runtimeError.line, message: text.scriptError(runtimeError.at, runtimeError.line, runtimeError.text) }))
+  const diagnostics = $derived(problem?.line == null ? [] : [{ line: problem.line, severity: 'error' as const, message: problem.message }])
+
+  async function run() {
+    isChecking = true
+    rejection = null
+    const script = { ...lab.script, own: { text: rulesSource, isRule: true } }
+    try {
+      // Open the script on trial first, so that an invalid one leaves the current run unchanged.
+      const opened = await lab.connection.api.openLab(scriptWithCastNames({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) }))
+      if (opened.ok) {
+        await lab.connection.api.closeLab(opened.value.id)
+        await lab.open(script, lab.at)
+      } else rejection = { line: Number(/^Line (\d+):/.exec(opened.message)?.[1] ?? Number.NaN) || null, message: opened.message }
+    } catch (error) {
+      rejection = { line: null, message: messageOf(error) }
+    }
+    isChecking = false
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+    event.preventDefault()
+    void run()
+  }
+</script>
+
+<section class="sheet own" aria-label={text.heading} onkeydowncapture={onkeydown}>
+  <header>
+    <h2>{text.heading}</h2>
+    <button class="button plain icon" type="button" onclick={onclose} aria-label={t.close}>✕</button>
+  </header>
+  <div class="flow">
+    {#each EXAMPLES as name (name)}
+      <button class="button" type="button" onclick={() => ((rulesSource = exampleOf(name, lab.trace!.room.names)), (rejection = null))}>{text.examples[name]}</button>
+    {/each}
+  </div>
+  <CodeEditor value={rulesSource} language="javascript" label={text.heading} problems={diagnostics} onchange={value => (rulesSource = value)} />
+  {#if problem !== null}<p class="error" role="alert">{problem.message}</p>{/if}
+  <div class="flow">
+    <button class="button primary" type="button" disabled={isChecking || rulesSource.trim() === ''} onclick={run}>{isChecking ? text.trying : text.run}</button>
+    {#if current !== null}
+      <button class="button" type="button" onclick={oncompare}>{text.compare}</button>
+      <button class="button" type="button" onclick={() => void lab.open({ ...lab.script, own: undefined }, lab.at)}>{text.remove}</button>
+    {/if}
+  </div>
+  <p class="muted small">{text.note}</p>
+</section>
+
+<style>
+  section.own {
+    display: grid;
+    gap: var(--gap-3);
+    width: min(27rem, 100%);
+  }
+  .own :global(.frame) {
+    height: 12rem;
+  }
+  @media (max-width: 719px) {
+    section.own {
+      width: 100%;
+    }
+  }
+</style>

@@ -1,0 +1,311 @@
+<script lang="ts">
+  import { labText } from '../../../i18n/lab'
+  import { useApp } from '../../../shell/appContext'
+  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import type { Playback } from '../playback.svelte'
+  import { layoutOf, COMPACT_NODE_COUNT, type Point } from './layout'
+  import { messageNameOf, type NodeSnapshot } from '../moment'
+  import { paint, messagePosition } from './painter'
+  import { readPalette, watchPalette, type Palette } from './palette'
+  import type { Narration } from '../narration'
+
+  /**
+   * The interactive diagram of a run at one point in time. A tap selects a message, a line drawn
+   * through the ring partitions the network, and a drag anywhere else moves through time.
+   *
+   * `hidesFuture` hides all later events. If `observer` is set, the diagram shows only what that
+   * node knows; null shows the whole network.
+   */
+  let {
+    playback,
+    narration,
+    onpartition,
+    hidesFuture = false,
+    observer = null,
+    futureLabel = labText.future
+  }: { playback: Playback; narration: Narration; onpartition?: (left: number[]) => void; hidesFuture?: boolean; observer?: number | null; futureLabel?: string } = $props()
+  const { session } = useApp()
+
+  /** A tap selects the nearest message within this distance. */
+  const HIT_RADIUS_PX = 24
+  /** A pointer that moves less than this counts as a tap. */
+  const MIN_DRAG_PX = 10
+
+  const trace = $derived(playback.trace!)
+  const moment = $derived(playback.moment!)
+  let width = $state(0)
+  let height = $state(0)
+  let palette = $state.raw<Palette | null>(null)
+  const layout = $derived(layoutOf(width, height, trace.nodes))
+  const avatars = $derived(Array.from({ length: trace.nodes }, (_, node) => session.view.avatarOf(String(node))))
+  const isCompact = $derived(trace.nodes >= COMPACT_NODE_COUNT)
+  const leadingBlock = $derived(moment.leadingBlock === null ? null : trace.blocks[moment.leadingBlock]!)
+  const gazeTarget = $derived(playback.chosenMessage !== null ? messagePosition({ trace, layout, moment }, playback.chosenMessage) : layout.centre)
+
+  function trackTheme(canvas: HTMLCanvasElement) {
+    const read = () => (palette = readPalette(canvas.parentElement!))
+    read()
+    return watchPalette(read)
+  }
+
+  function draw(canvas: HTMLCanvasElement) {
+    $effect(() => {
+      if (palette === null || width === 0 || height === 0) return
+      const scale = devicePixelRatio || 1
+      const [across, down] = [Math.round(width * scale), Math.round(height * scale)]
+      if (canvas.width !== across || canvas.height !== down) [canvas.width, canvas.height] = [across, down]
+      const context = canvas.getContext('2d')
+      if (context === null) return
+      context.setTransform(scale, 0, 0, scale, 0, 0)
+      paint(context, { trace, script: playback.script, moment, layout, palette, avatars, chosen: playback.chosenMessage, hidesFuture, observer })
+    })
+  }
+
+  const gazeFrom = ({ x, y }: Point): [number, number] => {
+    const length = Math.hypot(gazeTarget.x - x, gazeTarget.y - y) || 1
+    return [(gazeTarget.x - x) / length, (gazeTarget.y - y) / length]
+  }
+
+  // --------------------------------------------------------------------------------- pointer input
+
+  let stroke = $state.raw<{ from: Point; to: Point; isPartition: boolean; at: number } | null>(null)
+  const pointAt = (event: PointerEvent): Point => {
+    const { left, top } = (event.currentTarget as HTMLElement).getBoundingClientRect()
+    return { x: event.clientX - left, y: event.clientY - top }
+  }
+  const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y)
+
+  function startDrag(event: PointerEvent) {
+    if (hidesFuture || event.button !== 0 || (event.target as HTMLElement).closest('button')) return
+    const from = pointAt(event)
+    ;(event.currentTarget as HTMLElement).setPointerCapture(event.pointerId)
+    playback.isPlaying = false
+    const along = layout.isTall ? from.y : from.x
+    stroke = { from, to: from, isPartition: onpartition !== undefined && along > layout.from && along < layout.to, at: playback.at }
+  }
+  function drag(event: PointerEvent) {
+    if (stroke === null) return
+    stroke = { ...stroke, to: pointAt(event) }
+    if (stroke.isPartition || distance(stroke.from, stroke.to) < MIN_DRAG_PX) return
+    const moved = layout.isTall ? stroke.from.y - stroke.to.y : stroke.from.x - stroke.to.x
+    playback.goTo(trace.scale.time(Math.max(0, trace.scale.position(stroke.at) + moved / layout.pixelsPerMs)))
+  }
+  function endDrag() {
+    if (stroke === null) return
+    const { from, to, isPartition } = stroke
+    stroke = null
+    if (distance(from, to) < MIN_DRAG_PX) return selectMessageAt(from)
+    if (!isPartition) return
+    const side = ({ x, y }: Point) => (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x) > 0
+    const left = layout.nodes.flatMap((place, node) => (side(place) ? [node] : []))
+    if (left.length > 0 && left.length < trace.nodes) onpartition?.(left)
+  }
+  function selectMessageAt(point: Point) {
+    const near = moment.inFlight
+      .map(index => ({ index, away: distance(messagePosition({ trace, layout, moment }, index), point) }))
+      .filter(({ away }) => away < HIT_RADIUS_PX)
+      .sort((a, b) => a.away - b.away)[0]
+    playback.chosen = near === undefined ? null : { message: messageNameOf(trace, near.index) }
+  }
+
+  function observedStatusOf(node: number, { isDown, isFinal, isNotarised, votes, finalVotes }: NodeSnapshot): string {
+    const { nodeStatus: text } = labText.recorded
+    if (isDown) return text.away
+    if (node === observer) return isFinal ? labText.nodeStatus.final : isNotarised ? text.finals(finalVotes.length) : votes.length > 0 ? text.votes(votes.length) : ''
+    return finalVotes.length > 0 ? text.final : votes.length > 0 ? text.voted : ''
+  }
+  const statusOf = (node: number): string => {
+    const nodeState = moment.nodeStates[node]!
+    const { quorum } = trace.room
+    if (observer !== null) return observedStatusOf(node, nodeState)
+    if (nodeState.isDown) return labText.nodeStatus.out
+    if (moment.timeline === null) return ''
+    if (nodeState.isFinal) return labText.nodeStatus.final
+    return nodeState.isNotarised ? labText.nodeStatus.finals(nodeState.finalVotes.length, quorum) : labText.nodeStatus.votes(nodeState.votes.length, quorum)
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  class="stage"
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  onpointerdown={startDrag}
+  onpointermove={drag}
+  onpointerup={endDrag}
+  onpointercancel={() => (stroke = null)}
+>
+  <canvas aria-hidden="true" {@attach trackTheme} {@attach draw}></canvas>
+  {#if !layout.isTall}
+    <span class="side">{labText.past}</span>
+    <span class="side after" style:left="{layout.to + 14}px">{futureLabel}</span>
+  {/if}
+  {#if leadingBlock !== null && !isCompact && moment.partition === null}
+    {@const isFinal = moment.nodeStates.some(nodeState => nodeState.isFinal)}
+    {@const isNotarised = moment.nodeStates.some(nodeState => nodeState.isNotarised)}
+    <div class={['next', isFinal ? 'final' : isNotarised && 'proved']} style:left="{layout.centre.x}px" style:top="{layout.centre.y}px">
+      <Avatar publicKey={String(leadingBlock.maker)} size="22px" />
+      <b>#{leadingBlock.height}</b>
+      <small>{isFinal ? labText.block.final : isNotarised ? labText.block.proved : labText.block.voting}</small>
+    </div>
+  {/if}
+  {#each layout.nodes as place, node (node)}
+    {@const isAbove = !layout.isTall && place.y < layout.centre.y - 4}
+    <button
+      type="button"
+      class={{ node: true, chosen: playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node, many: isCompact }}
+      style:left="{place.x}px"
+      style:top="{place.y}px"
+      style:--size="{layout.avatarSize}px"
+      aria-label="{trace.room.names[node]}, {statusOf(node)}"
+      aria-pressed={playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node}
+      onclick={() => (playback.chosen = playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node ? null : { node })}
+    >
+      <Avatar
+        publicKey={String(node)}
+        size="{layout.avatarSize}px"
+        eyes={layout.avatarSize < 28 ? 'none' : moment.nodeStates[node]!.isDown ? (observer === null ? 'crossed' : 'closed') : 'open'}
+        gaze={gazeFrom(place)}
+      />
+      {#if !isCompact}<span class={{ above: isAbove }}><b>{trace.room.names[node]}</b> {statusOf(node)}</span>{/if}
+    </button>
+  {/each}
+  {#if narration.quip !== null && !isCompact && playback.chosen === null && !layout.isTall}
+    {@const place = layout.nodes[narration.quip.node]!}
+    <span class={['quip', place.x > layout.centre.x && 'right']} style:left="{place.x}px" style:top="{place.y}px" aria-hidden="true">{narration.quip.text}</span>
+  {/if}
+  {#if stroke?.isPartition && distance(stroke.from, stroke.to) >= MIN_DRAG_PX}
+    <svg aria-hidden="true"><line x1={stroke.from.x} y1={stroke.from.y} x2={stroke.to.x} y2={stroke.to.y} /></svg>
+  {/if}
+</div>
+
+<style>
+  /* `--below` is the height of any extra content that the parent places under the diagram. */
+  .stage {
+    position: relative;
+    height: clamp(20rem, 100dvh - 27rem - var(--below, 0rem), 38rem);
+    overflow: hidden;
+    cursor: grab;
+    touch-action: none;
+    user-select: none;
+  }
+  @media (max-width: 719px) {
+    .stage {
+      height: clamp(20rem, 100dvh - 25.25rem - var(--below, 0rem), 38rem);
+    }
+  }
+  canvas,
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+  }
+  svg {
+    pointer-events: none;
+  }
+  line {
+    stroke: var(--bad);
+    stroke-width: 3;
+    stroke-dasharray: 8 8;
+    stroke-linecap: round;
+  }
+  .side {
+    position: absolute;
+    top: 0;
+    left: 0;
+    color: var(--muted);
+    font-size: var(--step-small);
+    font-weight: 600;
+    pointer-events: none;
+  }
+  .node {
+    position: absolute;
+    display: grid;
+    place-items: center;
+    width: max(var(--target), calc(var(--size) + 16px));
+    height: max(var(--target), calc(var(--size) + 16px));
+    padding: 0;
+    border: 0;
+    border-radius: 50%;
+    background: none;
+    translate: -50% -50%;
+    cursor: pointer;
+  }
+  .node.many {
+    width: max(24px, var(--size));
+    height: max(24px, var(--size));
+  }
+  .node > :global(svg) {
+    position: static;
+  }
+  .node.chosen {
+    box-shadow: 0 0 0 4px var(--accent);
+  }
+  .node span {
+    position: absolute;
+    top: calc(100% + 1px);
+    color: var(--muted);
+    font-size: var(--step-small);
+    font-variant-numeric: tabular-nums;
+    line-height: 1.2;
+    white-space: nowrap;
+    padding: 0 0.3em;
+    border-radius: 99px;
+    background: var(--card);
+  }
+  .node span.above {
+    top: auto;
+    bottom: calc(100% + 1px);
+  }
+  .node b {
+    color: var(--text);
+  }
+  .next {
+    position: absolute;
+    display: grid;
+    grid-template-columns: auto auto;
+    align-items: center;
+    justify-content: center;
+    gap: 0 6px;
+    min-width: 5.25rem;
+    padding: 5px 10px 6px;
+    border: 2.5px dashed var(--edge);
+    border-radius: 14px;
+    background: var(--card);
+    translate: -50% -50%;
+    pointer-events: none;
+  }
+  .next b {
+    font-size: var(--step-1);
+    font-variant-numeric: tabular-nums;
+  }
+  .next small {
+    grid-column: 1 / -1;
+    color: var(--muted);
+    font-size: 0.75rem;
+    font-weight: 600;
+    text-align: center;
+  }
+  .next.proved {
+    border: 3px solid var(--accent);
+  }
+  .next.final {
+    border: 5px double var(--good);
+  }
+  .quip {
+    position: absolute;
+    padding: 3px 12px;
+    border-radius: 14px;
+    background: var(--text);
+    color: var(--ground);
+    font-size: var(--step-small);
+    font-weight: 700;
+    white-space: nowrap;
+    pointer-events: none;
+    translate: calc(-100% - 42px) -50%;
+  }
+  .quip.right {
+    translate: 42px -50%;
+  }
+</style>

@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest'
+import type { LabAction, LabScript } from '../../../bridge/lab'
+import { applyFaultKey, togglePartitionSide } from './faults'
+
+const room = (acts: readonly LabAction[] = []): LabScript => ({ family: 'midnight', mode: null, seed: 1, nodes: 4, acts })
+const split = (left: number[], at: number, until: number | null = null): LabAction => ({ do: 'split', left, at, until })
+
+describe('partitioning with the keyboard', () => {
+  it('moves nodes to the isolated side one at a time, and back again', () => {
+    const first = togglePartitionSide(room(), 2, 1000)
+    expect(first).toEqual([split([2], 1000)])
+    const second = togglePartitionSide(room(first), 0, 1000)
+    expect(second).toEqual([split([0, 2], 1000)])
+    expect(togglePartitionSide(room(togglePartitionSide(room(second), 0, 1000)), 2, 1000)).toEqual([])
+  })
+
+  it('preserves the earlier part of a partition and its planned end time', () => {
+    expect(togglePartitionSide(room([split([0, 1], 1000, 9000)]), 1, 3000)).toEqual([split([0, 1], 1000, 3000), split([0], 3000, 9000)])
+  })
+
+  it('ends the partition when all nodes are on the same side', () => {
+    expect(togglePartitionSide(room([split([0, 1, 2], 1000)]), 3, 2000)).toEqual([split([0, 1, 2], 1000, 2000)])
+  })
+
+  it('isolates the selected node when T is pressed', () => {
+    expect(applyFaultKey(room(), { node: 1 }, 500, 't')).toEqual([split([1], 500)])
+  })
+})

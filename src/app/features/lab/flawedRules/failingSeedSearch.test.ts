@@ -1,0 +1,37 @@
+/** @module-tag slow */
+import { describe, expect, it } from 'vitest'
+import { FLAWED_RULES } from '../../../../sim/flawedRules/index'
+import { Random } from '../../../../sim/engine/random'
+import { FailingSeedSearch } from './failingSeedSearch'
+
+const platform = { fastVerify: null, trustOwn: true }
+const MAX_RUNS = 60
+const api = {
+  asWritten: async ({ asWritten: ruleId, seed }) => {
+    const rule = FLAWED_RULES.find(({ id }) => id === ruleId)
+    if (rule === undefined) return { ok: false, message: 'There is no such rule.' }
+    const written = rule.run(false, seed, platform).failed
+    return { ok: true, value: { failed: { written, sound: written && rule.run(true, seed, platform).failed } } }
+  }
+}
+
+describe('FailingSeedSearch', () => {
+  const rules = FLAWED_RULES.map(({ id }) => id)
+  it.each(rules)('finds a seed with which the flawed rule %s fails and its sound version does not', async rule => {
+    const random = new Random(7)
+    const search = new FailingSeedSearch(api, rule, below => random.below(below))
+    let runs = 0
+    const seed = await search.run(tried => {
+      runs = tried
+      search.isRunning = tried < MAX_RUNS
+    })
+    expect(seed, `no failing seed in ${runs} runs`).not.toBeNull()
+    expect((await api.asWritten({ asWritten: rule, seed })).value.failed).toEqual({ written: true, sound: false })
+  })
+
+  it('returns null when stopped, and throws the simulator’s error for an unknown rule', async () => {
+    const search = new FailingSeedSearch({ asWritten: async () => ({ ok: true, value: { failed: { written: false, sound: false } } }) }, 'x', () => 0)
+    expect(await search.run(tried => (search.isRunning = tried < 3))).toBeNull()
+    await expect(new FailingSeedSearch(api, 'none', () => 0).run(() => undefined)).rejects.toThrow('There is no such rule.')
+  })
+})

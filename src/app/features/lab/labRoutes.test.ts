@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest'
+import { FLAWED_RULES } from '../../../sim/flawedRules/index'
+import { labText } from '../../i18n/lab'
+import { parseLabPath } from './labRoutes'
+
+describe('lab routes', () => {
+  it.each([
+    ['', { show: 'run' }],
+    ['levels', { show: 'levels' }],
+    ['lessons', { show: 'lessons' }],
+    ['rules', { show: 'rules' }],
+    ['room', { show: 'room' }],
+    ['rule/leader-only', { show: 'rule', id: 'leader-only', seed: null }],
+    ['rule/leader-only/19', { show: 'rule', id: 'leader-only', seed: 19 }],
+    ['rule/leader-only/x', { show: 'run' }],
+    ['rule/leader-only/1/2', { show: 'run' }],
+    ['rule/toString', { show: 'run' }],
+    ['level/20', { show: 'level', number: 20 }],
+    ['lesson/12', { show: 'lesson', number: 12 }],
+    ['level/21', { show: 'run' }],
+    ['level/0', { show: 'run' }],
+    ['lesson', { show: 'run' }],
+    ['levels/3', { show: 'run' }],
+    ['level/7/x', { show: 'run' }]
+  ])('parses the path “%s”', (path, page) => expect(parseLabPath(path)).toEqual(page))
+
+  it('has a named route for every flawed rule in the simulator', () => {
+    expect(Object.keys(labText.written.names).toSorted()).toEqual(FLAWED_RULES.map(({ id }) => id).toSorted())
+  })
+})

@@ -1,0 +1,190 @@
+/**
+ * The state of the lab's workspace: the script, the simulated run, the playback position and the
+ * undo history.
+ */
+import type { SimApi } from '../../../bridge/api'
+import type { Connection } from '../../../bridge/client'
+import { messageOf } from '../../../bridge/errorMessage'
+import { DEFAULT_PACE_MS, PIECE_MS, digestHorizonMs } from '../../../bridge/lab'
+import type { LabAction, Cast, LabScript } from '../../../bridge/lab'
+import { scriptWithCastNames } from '../../../bridge/labLink'
+import { Playback } from './playback.svelte'
+import { Trace } from './trace'
+
+/**
+ * How far past the current time a run is simulated, in virtual ms: first before it is shown, and
+ * then during playback.
+ */
+const PRELOAD_MS = 5000
+const LOOKAHEAD_MS = 15_000
+/** Scales a duration so that it covers the same number of blocks at any block interval. */
+const scaleToPace = (ms: number, { pace = DEFAULT_PACE_MS }: LabScript): number => (ms * pace) / DEFAULT_PACE_MS
+
+export class Lab extends Playback {
+  /**
+   * The script that produced `trace`. `script` is ahead of it while a change is being simulated.
+   */
+  shownScript = $state.raw<LabScript | null>(null)
+  failure = $state<string | null>(null)
+  /** The run as it was before the last change. */
+  previous = $state.raw<{ script: LabScript; trace: Trace } | null>(null)
+  #redoStack = $state.raw<readonly (readonly LabAction[])[]>([])
+  #undoStack = $state.raw<readonly (readonly LabAction[])[]>([])
+  /** Increases whenever a run starts, so that results from a superseded run are ignored. */
+  #generation = 0
+  #runId = 0
+  #isExtending = false
+
+  /**
+   * @param cast the names and avatars of the nodes, or null for the lab's defaults
+   * @param preloadMs how far past the current time a run is simulated before it is shown
+   */
+  constructor(
+    readonly connection: Connection<SimApi>,
+    readonly cast: Cast | null = null,
+    readonly preloadMs = PRELOAD_MS
+  ) {
+    super()
+    connection.onFailure(message => (this.failure = message))
+  }
+
+  get canUndo(): boolean {
+    return this.#undoStack.length > 0
+  }
+
+  get canRedo(): boolean {
+    return this.#redoStack.length > 0
+  }
+
+  /** Starts a new run and clears the undo history, the comparison and the selection. */
+  async open(script: LabScript, at: number): Promise<void> {
+    this.#undoStack = []
+    this.#redoStack = []
+    this.previous = null
+    this.chosen = null
+    await this.#start(script, at)
+  }
+
+  /**
+   * Simulates a script. The current run stays on screen until the new one has caught up with it.
+   * @param at the time to show, or null to keep the playback position
+   * @returns whether the run is now shown, or null if another run was started in the meantime
+   */
+  async #start(script: LabScript, at: number | null): Promise<boolean | null> {
+    const generation = ++this.#generation
+    try {
+      const opened = await this.connection.api.openLab(
+        scriptWithCastNames({ script: $state.snapshot<LabScript>(script), ...(this.cast === null ? {} : { cast: this.cast }) })
+      )
+      if (generation !== this.#generation) return null
+      if (!opened.ok) {
+        this.failure = opened.message
+        return false
+      }
+      const { id, ...room } = opened.value
+      // Nodes that have no name in the cast get the lab's default name.
+      const names = room.names.map((name, node) => this.cast?.names[node] || name)
+      const trace = new Trace({ ...room, names }, digestHorizonMs(script))
+      const until = Math.max(this.trace?.until ?? 0, (at ?? this.at) + scaleToPace(this.preloadMs, script), trace.fingerprintAt)
+      while (trace.until < until) if (!(await this.#fetchPiece(trace, id, generation, until))) return generation === this.#generation ? false : null
+      this.#runId = id
+      this.failure = null
+      this.script = script
+      this.shownScript = script
+      this.trace = trace
+      this.version++
+      this.goTo(at ?? this.at)
+      return true
+    } catch (error) {
+      if (generation !== this.#generation) return null
+      this.failure = messageOf(error)
+      return false
+    }
+  }
+
+  /**
+   * Adds the next piece of the run to the trace.
+   * @returns false if the run failed or was superseded
+   */
+  async #fetchPiece(trace: Trace, id: number, generation: number, until: number): Promise<boolean> {
+    const next = Math.min(until, trace.until + PIECE_MS)
+    const piece = await this.connection.api.playLab(id, trace.until < trace.fingerprintAt ? Math.min(next, trace.fingerprintAt) : next)
+    if (generation !== this.#generation) return false
+    if (!piece.ok) {
+      this.failure = piece.message
+      return false
+    }
+    trace.add(piece.value)
+    return true
+  }
+
+  // -------------------------------------------------------------------------------------- playback
+
+  /** Moves to another time and simulates further if the end of the trace is near. */
+  override goTo(time: number): void {
+    super.goTo(time)
+    const { trace } = this
+    if (trace === null || this.#isExtending || this.at + scaleToPace(LOOKAHEAD_MS, this.script) / 2 <= trace.until) return
+    this.#isExtending = true
+    void this.#extend(trace).finally(() => (this.#isExtending = false))
+  }
+
+  async #extend(trace: Trace): Promise<void> {
+    const generation = this.#generation
+    if (trace.broken !== null) return
+    try {
+      if (await this.#fetchPiece(trace, this.#runId, generation, this.at + scaleToPace(LOOKAHEAD_MS, this.script))) this.version++
+    } catch (error) {
+      if (generation === this.#generation) this.failure = messageOf(error)
+    }
+  }
+
+  // ---------------------------------------------------------------------------------------- faults
+
+  /**
+   * Replaces the faults and simulates the run again from the start. `script` changes immediately,
+   * and the diagram follows when the new run has caught up.
+   */
+  async setFaults(acts: readonly LabAction[]): Promise<void> {
+    this.#undoStack = [...this.#undoStack, this.script.acts]
+    this.#redoStack = []
+    if (!(await this.#rerun(acts, true))) this.#undoStack = this.#undoStack.slice(0, -1)
+  }
+
+  /**
+   * @param keepsPrevious whether to keep the old run for comparison
+   * @returns false if no run is open or the new run could not be simulated
+   */
+  async #rerun(acts: readonly LabAction[], keepsPrevious: boolean): Promise<boolean> {
+    const { trace, shownScript } = this
+    if (trace === null || shownScript === null) return false
+    this.failure = null
+    this.script = { ...this.script, acts }
+    const isShown = await this.#start(this.script, null)
+    if (isShown === true) this.previous = keepsPrevious ? { script: shownScript, trace } : null
+    if (isShown === false) this.script = shownScript
+    return isShown !== false
+  }
+
+  async undo(): Promise<void> {
+    const acts = this.#undoStack.at(-1)
+    if (acts === undefined) return
+    this.#undoStack = this.#undoStack.slice(0, -1)
+    this.#redoStack = [...this.#redoStack, this.script.acts]
+    await this.#rerun(acts, false)
+  }
+
+  async redo(): Promise<void> {
+    const acts = this.#redoStack.at(-1)
+    if (acts === undefined) return
+    this.#redoStack = this.#redoStack.slice(0, -1)
+    this.#undoStack = [...this.#undoStack, this.script.acts]
+    await this.#rerun(acts, true)
+  }
+
+  close(): void {
+    this.#generation++
+    this.isPlaying = false
+    this.connection.close()
+  }
+}

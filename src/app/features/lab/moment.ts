@@ -1,0 +1,155 @@
+/**
+ * Computes what every node knows at a given time. It reads only the trace, so rewinding needs no
+ * new simulation.
+ */
+import { FATES, LAB_MESSAGE_KINDS } from '../../../bridge/lab'
+import type { LabAction, LabScript, LabMessageId } from '../../../bridge/lab'
+import type { HeightTimeline, Trace } from './trace'
+
+export const ARRIVED = FATES.indexOf('arrived')
+export const BLOCK = LAB_MESSAGE_KINDS.indexOf('block')
+export const VOTE = LAB_MESSAGE_KINDS.indexOf('vote')
+export const FINAL_VOTE = LAB_MESSAGE_KINDS.indexOf('final')
+
+export interface NodeSnapshot {
+  isDown: boolean
+  /** The nodes whose votes for the leading block this node has received, including its own. */
+  votes: readonly number[]
+  /**
+   * The nodes whose commit votes for the leading block this node has received, including its own.
+   */
+  finalVotes: readonly number[]
+  /** Whether this node has a quorum of votes. */
+  isNotarised: boolean
+  /** Whether this node has finalised the block. */
+  isFinal: boolean
+  /** The blocks at this height that this node has. */
+  blocks: readonly number[]
+}
+
+export interface Moment {
+  at: number
+  /** The timeline of the height being decided, or null before the first block. */
+  timeline: HeightTimeline | null
+  /**
+   * The notarised block or, if there is none yet, the block with the most votes. Null if no block
+   * has a vote.
+   */
+  leadingBlock: number | null
+  nodeStates: readonly NodeSnapshot[]
+  /** The indices of the messages in flight. */
+  inFlight: readonly number[]
+  /** The nodes on one side of the current partition, or null if there is no partition. */
+  partition: readonly number[] | null
+}
+
+const isActiveAt = ({ at, until }: { at: number; until: number | null }, time: number): boolean => at <= time && (until === null || time < until)
+
+/** Returns the fault that keeps the node down at this time, or null. */
+export const outageAt = ({ acts }: LabScript, node: number, time: number): Extract<LabAction, { do: 'off' | 'forget' }> | null =>
+  acts.find((act): act is Extract<LabAction, { do: 'off' | 'forget' }> => (act.do === 'off' || act.do === 'forget') && act.node === node && isActiveAt(act, time)) ?? null
+
+export const partitionAt = ({ acts }: LabScript, time: number): Extract<LabAction, { do: 'split' }> | null =>
+  acts.find((act): act is Extract<LabAction, { do: 'split' }> => act.do === 'split' && isActiveAt(act, time)) ?? null
+
+/**
+ * Returns the height being decided: the lowest one that no node has notarised yet, or the height
+ * before it if it has no proposal so far.
+ */
+function currentTimeline({ heights }: Trace, time: number): HeightTimeline | null {
+  let shown: HeightTimeline | null = null
+  for (let height = 1; ; height++) {
+    const timeline = heights.get(height)
+    if (timeline === undefined || timeline.proposedAt > time) return shown
+    shown = timeline
+    if (![...timeline.notarised.values()].some(({ at }) => at <= time)) return shown
+  }
+}
+
+/** Tracks which votes each node has received for each block. */
+class VoteTally {
+  /** A matrix for each block, with a row per observer and a column per voter. */
+  readonly #known = new Map<number, Uint8Array>()
+
+  constructor(readonly nodes: number) {}
+
+  /** Records that `observer` has a vote. The voter always has its own vote. */
+  add(block: number, voter: number, observer: number): void {
+    let table = this.#known.get(block)
+    if (table === undefined) this.#known.set(block, (table = new Uint8Array(this.nodes * this.nodes)))
+    table[voter * this.nodes + voter] = table[observer * this.nodes + voter] = 1
+  }
+
+  of(block: number | null, observer: number): number[] {
+    const table = block === null ? undefined : this.#known.get(block)
+    const voters: number[] = []
+    for (let voter = 0; table !== undefined && voter < this.nodes; voter++) if (table[observer * this.nodes + voter] === 1) voters.push(voter)
+    return voters
+  }
+
+  /** Returns the block with the most received votes, summed over all nodes. */
+  leadingBlock(): number | null {
+    let [best, maxVotes] = [null as number | null, 0]
+    for (const [block, table] of this.#known) {
+      const votes = table.reduce((sum, each) => sum + each, 0)
+      if (votes > maxVotes) [best, maxVotes] = [block, votes]
+    }
+    return best
+  }
+}
+
+const reachedBy = (milestones: HeightTimeline['final'], node: number, time: number): boolean => (milestones.get(node)?.at ?? Infinity) <= time
+
+/** @param timeline the height to describe */
+export function momentAt(trace: Trace, script: LabScript, time: number, timeline = currentTimeline(trace, time)): Moment {
+  const { messages: m, nodes } = trace
+  const end = trace.sentBy(time)
+  const [votes, finalVotes] = [new VoteTally(nodes), new VoteTally(nodes)]
+  /** For each block, the nodes that have it. */
+  const holders = new Map(timeline?.blocks.map(block => [block, new Uint8Array(nodes)]))
+  for (let i = timeline?.firstMessage ?? end; i < end; i++) {
+    const [kind, block, from] = [m.kind[i]!, m.block[i]!, m.from[i]!]
+    if (m.height[i] !== timeline!.height || kind > FINAL_VOTE) continue
+    // Until a message arrives, only its sender knows it.
+    const to = m.arriveAt[i]! <= time && m.fate[i] === ARRIVED ? m.to[i]! : from
+    if (kind === BLOCK) {
+      const has = holders.get(block)
+      if (has !== undefined) has[from] = has[to] = 1
+    } else (kind === VOTE ? votes : finalVotes).add(block, from, to)
+  }
+  const won = timeline === null ? undefined : [...timeline.notarised.values()].find(({ at }) => at <= time)
+  const leadingBlock = won?.block ?? votes.leadingBlock()
+  const nodeStates = Array.from({ length: nodes }, (_, node): NodeSnapshot => {
+    const isFinal = timeline !== null && reachedBy(timeline.final, node, time)
+    return {
+      isDown: outageAt(script, node, time) !== null,
+      votes: votes.of(leadingBlock, node),
+      finalVotes: finalVotes.of(leadingBlock, node),
+      isNotarised: isFinal || (timeline !== null && reachedBy(timeline.notarised, node, time)),
+      isFinal,
+      blocks: (timeline?.blocks ?? []).filter(block => holders.get(block)![node] === 1)
+    }
+  })
+  return { at: time, timeline, leadingBlock, nodeStates, inFlight: inFlightAt(trace, time), partition: partitionAt(script, time)?.left ?? null }
+}
+
+export function inFlightAt(trace: Trace, time: number): number[] {
+  const { messages: m } = trace
+  const inFlight: number[] = []
+  const end = trace.sentBy(time)
+  for (let i = trace.sentBy(time - trace.maxLatencyMs - 1); i < end; i++) if (m.arriveAt[i]! > time && m.kind[i]! <= FINAL_VOTE) inFlight.push(i)
+  return inFlight
+}
+
+export function messageNameOf({ messages: m }: Trace, index: number): LabMessageId {
+  return { kind: LAB_MESSAGE_KINDS[m.kind[index]!]!, height: m.height[index]!, from: m.from[index]!, to: m.to[index]!, nth: m.nth[index]! }
+}
+
+/** Returns null if the run has no such message. */
+export function findMessageIndex(trace: Trace, { kind, height, from, to, nth }: LabMessageId): number | null {
+  const { messages: m, length } = trace
+  const number = LAB_MESSAGE_KINDS.indexOf(kind)
+  for (let i = trace.heights.get(height)?.firstMessage ?? length; i < length; i++)
+    if (m.kind[i] === number && m.height[i] === height && m.from[i] === from && m.to[i] === to && m.nth[i] === nth) return i
+  return null
+}

@@ -1,0 +1,90 @@
+/** The playback state of a run: its trace, the current time and the selected node or message. */
+import type { LabScript, LabMessageId } from '../../../bridge/lab'
+import { findMessageIndex, momentAt, messageNameOf } from './moment'
+import type { Moment } from './moment'
+import type { Trace } from './trace'
+
+/**
+ * How far the time scale advances per second of playback. At this speed, one block takes about four
+ * seconds.
+ */
+const PLAYBACK_MS_PER_SECOND = 95
+
+export type Chosen = { node: number } | { message: LabMessageId }
+export type StepBy = 'moment' | 'message' | 'block'
+
+export class Playback {
+  script = $state.raw<LabScript>(null!)
+  trace = $state.raw<Trace | null>(null)
+  /**
+   * Increases whenever the trace changes, because the trace itself is not reactive. It is 0 until
+   * there is a trace.
+   */
+  version = $state(0)
+  at = $state(0)
+  isPlaying = $state(false)
+  chosen = $state.raw<Chosen | null>(null)
+
+  readonly moment: Moment | null = $derived(this.version === 0 ? null : this.computeMoment(this.trace!, this.at))
+
+  protected computeMoment(trace: Trace, time: number): Moment {
+    return momentAt(trace, this.script, time)
+  }
+
+  /** The index of the selected message in this run, or null. */
+  get chosenMessage(): number | null {
+    return this.chosen !== null && 'message' in this.chosen && this.version > 0 ? findMessageIndex(this.trace!, this.chosen.message) : null
+  }
+
+  /** Selects the next message in flight. */
+  chooseNext(): void {
+    const { moment, trace, chosenMessage } = this
+    const inFlight = moment?.inFlight ?? []
+    const index = chosenMessage === null ? -1 : inFlight.indexOf(chosenMessage)
+    const next = inFlight[(index + 1) % Math.max(1, inFlight.length)]
+    if (next !== undefined) this.chosen = { message: messageNameOf(trace!, next) }
+  }
+
+  goTo(time: number): void {
+    if (this.trace !== null) this.at = Math.max(0, Math.min(Math.round(time), this.trace.until))
+  }
+
+  /** @param ms the real time that has elapsed */
+  advance(ms: number): void {
+    const { trace } = this
+    if (trace === null) return
+    this.goTo(trace.scale.time(trace.scale.position(this.at) + (ms * PLAYBACK_MS_PER_SECOND) / 1000))
+  }
+
+  step(by: StepBy, forward: boolean): void {
+    const { trace } = this
+    if (trace === null) return
+    this.isPlaying = false
+    if (by === 'block') return this.#stepBlock(trace, forward)
+    let time = trace.step(this.at, forward)
+    if (by === 'message') while (time > 0 && time < trace.until && !trace.isSending(time)) time = trace.step(time, forward)
+    this.goTo(time)
+  }
+
+  #stepBlock({ timelines }: Trace, forward: boolean): void {
+    const proposalTimes = timelines.map(({ proposedAt }) => proposedAt)
+    const next = forward ? proposalTimes.find(time => time > this.at) : proposalTimes.findLast(time => time < this.at)
+    this.goTo(next ?? (forward ? this.trace!.until : 0))
+  }
+}
+
+/**
+ * Advances the playback on every animation frame if `isPlaying` is set. Call it inside an effect.
+ * @returns the effect's cleanup function
+ */
+export function startPlaybackLoop(playback: Playback): (() => void) | undefined {
+  if (!playback.isPlaying) return undefined
+  let before = performance.now()
+  let frame = requestAnimationFrame(function next(now) {
+    // Limit the step so that a suspended tab resumes where it stopped.
+    playback.advance(Math.min(100, now - before))
+    before = now
+    frame = requestAnimationFrame(next)
+  })
+  return () => cancelAnimationFrame(frame)
+}

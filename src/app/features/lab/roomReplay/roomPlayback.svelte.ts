@@ -1,0 +1,84 @@
+/**
+ * The playback state for the last few minutes of the real room. Playback follows new messages only
+ * while it is at the end of the recording.
+ */
+import type { Result } from '../../../../bridge/api'
+import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/arrivalHistory'
+import type { AgentView, Hex } from '../../../../bridge/views'
+import type { Moment } from '../moment'
+import { Playback } from '../playback.svelte'
+import type { Trace } from '../trace'
+import { recordedMomentAt, buildRecordedRoom, membersOf } from './recordedRoom'
+import type { RecordedRoom, CurrentRules } from './recordedRoom'
+
+/** The information about the room that the replay needs in addition to the recorded messages. */
+export interface RoomInfo {
+  agents: readonly AgentView[]
+  ownKey: Hex
+  rules: CurrentRules
+}
+
+export class RoomPlayback extends Playback {
+  room = $state.raw<RecordedRoom | null>(null)
+  /** The reason why the recording could not be loaded, or null. */
+  failure = $state<string | null>(null)
+  readonly #blocks = new Map<Hex, ReceivedBlock>()
+  #until = 0
+
+  constructor(
+    readonly fetchPast: (since: number) => Promise<Result<ArrivalHistory>>,
+    readonly roomInfo: () => RoomInfo
+  ) {
+    super()
+  }
+
+  protected override computeMoment(_: Trace, time: number): Moment {
+    return recordedMomentAt(this.room!, time)
+  }
+
+  get isAtEnd(): boolean {
+    return this.trace !== null && this.at >= this.trace.until
+  }
+
+  async refresh(): Promise<void> {
+    const past = await this.fetchPast(this.#until)
+    if (!past.ok) {
+      this.failure = past.message
+      return
+    }
+    const { from, until, blocks } = past.value
+    for (const block of blocks) this.#blocks.set(block.hash, block)
+    for (const { hash, at } of this.#blocks.values()) if (at < from) this.#blocks.delete(hash)
+    const { agents, ownKey, rules } = this.roomInfo()
+    const recordedBlocks = [...this.#blocks.values()]
+    const members = membersOf(agents, recordedBlocks)
+    // A node that has just joined is not on the chain yet.
+    if (!members.some(({ publicKey }) => publicKey === ownKey)) return
+    const wasAtEnd = this.isAtEnd
+    const room = buildRecordedRoom({ from, until, blocks: recordedBlocks }, members, ownKey, rules)
+    const isFirst = this.room === null || this.room.timelines.length === 0
+    this.#until = until
+    this.failure = null
+    this.room = room
+    this.script = room.script
+    this.trace = room.trace
+    this.version++
+    if (isFirst) this.goTo(initialTime(room))
+    else if (wasAtEnd) this.goTo(room.trace.until)
+  }
+
+  async toEnd(): Promise<void> {
+    this.isPlaying = false
+    if (this.trace !== null) this.at = this.trace.until
+    await this.refresh()
+  }
+}
+
+/**
+ * Returns a time at which the votes for the latest final block are arriving, so the first frame
+ * shows some activity.
+ */
+function initialTime({ timelines, trace, me }: RecordedRoom): number {
+  const timeline = timelines.findLast(({ final }) => final.has(me))
+  return timeline === undefined ? trace.until : Math.round((timeline.proposedAt + timeline.final.get(me)!.at) / 2)
+}

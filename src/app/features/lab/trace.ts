@@ -1,0 +1,176 @@
+/**
+ * The record of a run's messages, blocks and events in time order. It is append-only, so any
+ * earlier moment can be read again.
+ */
+import { TRACE_EVENT_KINDS } from '../../../bridge/lab'
+import type { LabViolation, LabBlock, LabPiece, LabRoom, MessageColumns, CustomRulesError } from '../../../bridge/lab'
+import { TimeScale } from './timeScale'
+
+/** The initial capacity of the message columns, which holds about ten blocks of a small network. */
+const INITIAL_CAPACITY = 1024
+
+/** The time at which a node notarised or finalised a block, and the index of that block. */
+export interface Milestone {
+  at: number
+  block: number
+}
+
+/** The proposals, notarisations and finalisations at one height, across all nodes. */
+export interface HeightTimeline {
+  height: number
+  /** When the first block at this height was proposed. */
+  proposedAt: number
+  /** The index of the first message for this height, or Infinity if there is none yet. */
+  firstMessage: number
+  /** The indices of all blocks proposed at this height. */
+  blocks: number[]
+  /** When each node notarised a block, and when it finalised one. */
+  notarised: Map<number, Milestone>
+  final: Map<number, Milestone>
+}
+
+function emptyColumns(length: number): MessageColumns {
+  return {
+    kind: new Uint8Array(length),
+    height: new Uint32Array(length),
+    from: new Uint8Array(length),
+    to: new Uint8Array(length),
+    nth: new Uint8Array(length),
+    block: new Uint32Array(length),
+    fate: new Uint8Array(length),
+    sentAt: new Uint32Array(length),
+    arriveAt: new Uint32Array(length)
+  }
+}
+
+export class Trace {
+  messages = emptyColumns(INITIAL_CAPACITY)
+  /** The number of messages. The columns may have spare capacity beyond it. */
+  length = 0
+  readonly blocks: LabBlock[] = []
+  readonly heights = new Map<number, HeightTimeline>()
+  /** The time up to which the trace is complete, in ms since the start. */
+  until = 0
+  /**
+   * A four-word digest of the run up to `fingerprintAt`. It is empty until the run reaches that
+   * time.
+   */
+  fingerprint = ''
+  broken: LabViolation | null = null
+  /** The first error raised by the user's custom rules. */
+  scriptError: CustomRulesError | null = null
+  /**
+   * For each proposer whose block appears in evidence of misbehaviour, the time of the first such
+   * evidence.
+   */
+  readonly convicted = new Map<number, number>()
+  readonly scale: TimeScale
+  /** The longest latency of any message so far. */
+  maxLatencyMs = 0
+
+  /** @param busyScale the length on the time scale of one millisecond with messages in flight */
+  constructor(
+    readonly room: LabRoom,
+    readonly fingerprintAt: number,
+    busyScale = 1
+  ) {
+    this.scale = new TimeScale(room.intervalMs, busyScale)
+  }
+
+  get nodes(): number {
+    return this.room.names.length
+  }
+
+  add({ until, messages, marks: events, blocks, digest, broken, trouble: scriptError }: LabPiece): void {
+    for (const block of blocks) {
+      this.#timelineFor(block.height, block.madeAt).blocks.push(this.blocks.length)
+      this.blocks.push(block)
+    }
+    this.#append(messages)
+    for (let i = 0; i < events.at.length; i++) this.#addEvent(TRACE_EVENT_KINDS[events.mark[i]!]!, events.node[i]!, events.height[i]!, { at: events.at[i]!, block: events.block[i]! })
+    this.until = until
+    if (until === this.fingerprintAt) this.fingerprint = digest
+    this.broken = broken
+    this.scriptError = scriptError ?? null
+    this.scale.extendTo(until)
+  }
+
+  #timelineFor(height: number, at: number): HeightTimeline {
+    let timeline = this.heights.get(height)
+    if (timeline === undefined)
+      this.heights.set(height, (timeline = { height, proposedAt: at, firstMessage: Infinity, blocks: [], notarised: new Map(), final: new Map() }))
+    return timeline
+  }
+
+  #append(more: MessageColumns): void {
+    const added = more.kind.length
+    if (this.length + added > this.messages.kind.length) {
+      const wider = emptyColumns(Math.max(2 * this.messages.kind.length, this.length + added))
+      for (const [name, column] of Object.entries(this.messages)) wider[name as keyof MessageColumns].set(column as Uint8Array)
+      this.messages = wider
+    }
+    for (const [name, column] of Object.entries(more)) this.messages[name as keyof MessageColumns].set(column as Uint8Array, this.length)
+    for (let i = 0; i < added; i++) {
+      const [sentAt, arriveAt] = [more.sentAt[i]!, more.arriveAt[i]!]
+      this.#timelineFor(more.height[i]!, sentAt).firstMessage = Math.min(this.heights.get(more.height[i]!)!.firstMessage, this.length + i)
+      this.maxLatencyMs = Math.max(this.maxLatencyMs, arriveAt - sentAt)
+      this.scale.addBusyPeriod(sentAt, arriveAt)
+    }
+    this.length += added
+  }
+
+  #addEvent(kind: (typeof TRACE_EVENT_KINDS)[number], node: number, height: number, milestone: Milestone): void {
+    if (kind === 'evidence') {
+      const { maker: proposer } = this.blocks[milestone.block]!
+      if (!this.convicted.has(proposer)) this.convicted.set(proposer, milestone.at)
+      return
+    }
+    const timeline = this.#timelineFor(height, milestone.at)
+    const milestones = kind === 'final' ? timeline.final : timeline.notarised
+    if (!milestones.has(node)) milestones.set(node, milestone)
+  }
+
+  /** Returns the number of messages sent up to and including this time. */
+  sentBy(time: number): number {
+    const { sentAt } = this.messages
+    let [low, high] = [0, this.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (sentAt[middle]! <= time) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+
+  /**
+   * Returns the next or previous time at which a message is sent or arrives. If there is none, it
+   * returns the end or the start of the trace.
+   */
+  step(time: number, forward: boolean): number {
+    const { sentAt, arriveAt } = this.messages
+    let best = forward ? this.until : 0
+    const take = (at: number): void => {
+      if (forward ? at > time && at < best : at < time && at > best) best = at
+    }
+    const [first, last] = forward ? [this.sentBy(time - this.maxLatencyMs - 1), this.length] : [this.sentBy(time - 2 * this.maxLatencyMs - 1), this.sentBy(time)]
+    for (let i = first; i < last; i++) {
+      take(sentAt[i]!)
+      take(arriveAt[i]!)
+      if (forward && sentAt[i]! > best) break
+    }
+    if (!forward && best === 0 && first > 0) return Math.max(sentAt[first - 1]!, arriveAt[first - 1]! < time ? arriveAt[first - 1]! : 0)
+    return best
+  }
+
+  /** Whether any message is sent at exactly this time. */
+  isSending(time: number): boolean {
+    const { sentAt } = this.messages
+    for (let i = this.sentBy(time) - 1; i >= 0 && sentAt[i] === time; i--) return true
+    return false
+  }
+
+  /** The timelines in order of height. */
+  get timelines(): HeightTimeline[] {
+    return [...this.heights.values()].sort((a, b) => a.height - b.height)
+  }
+}

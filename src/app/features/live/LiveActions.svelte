@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { liveText as text } from '../../i18n/live'
+  import { useApp } from '../../shell/appContext'
+  import { t } from '../../i18n'
+  import { isCutOff } from '../../shell/nodeCondition'
+  import type { RingNode } from './ringLayout'
+  import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte'
+  import { browserStorage } from '../../session/browserStorage'
+  import { MAX_EXTRA_NODES, ExtraNodes } from '../../session/node/extraNodes.svelte'
+  import { blockMemes } from './blockMemes.svelte'
+  import { isQuietRoom } from './headlineText'
+  import ActionButton from './ActionButton.svelte'
+
+  /**
+   * The actions currently available in the live room. A user who is alone with the server is first
+   * offered practice nodes.
+   */
+  let { nodes }: { nodes: readonly RingNode[] } = $props()
+  const { session, announcer, overlay } = useApp()
+
+  const node = $derived(session.node)
+  /** Extra work for the node is postponed until it has a final block. */
+  const hasFinalBlock = $derived(session.live && (node.status?.finalHeight ?? 0) > 0)
+  const isCut = $derived(isCutOff(node.peers))
+  const practiceNodeCount = $derived(session.tab.extras?.list.length ?? 0)
+  const offersPracticeNodes = $derived(session.full && (isQuietRoom(nodes) || practiceNodeCount > 0) && practiceNodeCount < MAX_EXTRA_NODES && !isCut)
+  const offer = $derived(node.social?.alliances.find(({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe) ?? null)
+  const offerer = $derived(offer?.members.find(({ publicKey }) => publicKey === offer.proposer)?.name ?? '')
+  const version = $derived(node.social?.memes.version)
+
+  $effect(() => (hasFinalBlock ? session.tab.social.subscribe() : undefined))
+  $effect(() => {
+    if (version === undefined) return
+    const hidden = new HiddenMemes(browserStorage())
+    void session.tab.ask(api => api.memes(null)).then(page => page.ok && blockMemes.update(page.value.memes.filter(meme => !hidden.has(meme))))
+  })
+
+  async function toggleCut() {
+    const healing = isCut
+    await session.tab.cut(healing ? [] : node.peers.map(({ peerId }) => peerId))
+    announcer.announceNow(healing ? t.now.healDone : t.now.cutDone)
+  }
+  async function addPracticeNode() {
+    const options = session.tab.extraNodeOptions
+    if (options === null) return
+    announcer.announceNow(text.practiceComes)
+    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add(options)
+    if (added?.phase === 'failed') announcer.announceNow(text.practiceFailed(added.failure))
+  }
+</script>
+
+<section aria-label={text.actions}>
+  {#if offersPracticeNodes}
+    <ActionButton icon="add" labels={practiceNodeCount === 0 ? text.practice : text.practiceMore(practiceNodeCount)} primary={practiceNodeCount === 0} action={addPracticeNode} />
+  {/if}
+  <ActionButton icon="meme" labels={isQuietRoom(nodes) ? text.memeForNext : text.meme} primary={!offersPracticeNodes || practiceNodeCount > 0} action="#/memes" />
+  {#if offer}<ActionButton icon="ally" labels={text.answer(offerer)} action="#/alliances" />
+  {:else if !isQuietRoom(nodes)}<ActionButton icon="ally" labels={text.ally} action="#/alliances" />{/if}
+  <ActionButton icon="invite" labels={text.invite} action={() => (overlay.open = 'invite')} />
+  {#if node.peers.length > 0}<ActionButton icon="power" labels={isCut ? text.heal : text.cutMe} action={toggleCut} />{/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--gap-2);
+    max-width: 36.5rem;
+  }
+</style>

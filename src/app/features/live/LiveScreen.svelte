@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { useApp } from '../../shell/appContext'
+  import { liveNodes, simulatedNodes } from './ringLayout'
+  import { familyText } from '../../ui/familyText'
+  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
+  import EventFeed from './EventFeed.svelte'
+  import JoinPanel from '../room/JoinPanel.svelte'
+  import RoomOverview from './RoomOverview.svelte'
+  import FirstSteps from './FirstSteps.svelte'
+  import RecentEventList from './RecentEventList.svelte'
+  import Headline from './Headline.svelte'
+  import Poll from './Poll.svelte'
+
+  /**
+   * The Live screen, which shows this tab's room. Until the tab joins one, it shows a simulation
+   * with a free slot that invites the user to join.
+   */
+  const { session } = useApp()
+
+  const view = $derived(session.view)
+  const nodes = $derived(session.live ? liveNodes(view.agents, view.peers, view.status) : simulatedNodes(session.sim.nodes, view.agents))
+</script>
+
+<RoomOverview {nodes} below={session.live} onjoin={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}>
+  {#snippet heading()}
+    {#if session.live && view.status}
+      <h1 class="live" tabindex="-1">
+        <Headline {nodes} />
+      </h1>
+      <RecentEventList {nodes} />
+      {#if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p class="muted">{t.start.noServer}</p>{/if}
+    {:else}
+      <h1 tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes, familyText(session.simulation.rules).question)}</h1>
+      <p class="muted">{t.now.joinNote}</p>
+    {/if}
+  {/snippet}
+  {#snippet actions()}
+    {#if session.live}{#await LAZY_COMPONENTS.actions() then { default: LiveActions }}<LiveActions {nodes} />{/await}{:else}<JoinPanel />{/if}
+  {/snippet}
+</RoomOverview>
+{#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
+{#if session.live}
+  <Poll />
+  <FirstSteps {view} />
+{:else}
+  <div class="ways">
+    <a href="#/experiment">{t.now.tryOut}</a>
+    {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}>{t.now.guide}</a>{/if}
+    {#await LAZY_COMPONENTS.letters() then { default: ClassCodeEntry }}<ClassCodeEntry />{/await}
+  </div>
+{/if}
+<EventFeed {view} wallClock={session.live} />
+
+<style>
+  /*
+   * Reserve two lines, so that the layout does not shift when the headline changes with each block.
+   */
+  .live {
+    align-content: end;
+    min-height: 2lh;
+  }
+  .ways {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2) var(--gap-5);
+  }
+  .ways a {
+    display: grid;
+    align-content: center;
+    min-height: var(--target);
+    font-weight: 600;
+  }
+</style>

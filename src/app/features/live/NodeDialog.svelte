@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { practiceText } from '../../i18n/practiceNode'
+  import { useApp } from '../../shell/appContext'
+  import { shortHash } from '../../ui/format'
+  import type { RingNode } from './ringLayout'
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import PeerActions from './PeerActions.svelte'
+  import Dialog from '../../ui/Dialog.svelte'
+
+  /** Shows the identity and status of one node on the ring, and the actions available for it. */
+  let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
+  const { session, announcer } = useApp()
+
+  async function toggleOnline() {
+    await session.simulation.fault({ kind: node.online ? 'offline' : 'online', node: node.index! })
+    if (node.online) announcer.announceNow(t.now.knocked(node.name))
+    onclose()
+  }
+  async function focus() {
+    await session.simulation.focus(node.index!)
+    onclose()
+  }
+  async function toggleCut() {
+    const others = session.node.peers.filter(p => p.cut && p.peerId !== node.peerId).map(p => p.peerId)
+    await session.tab.cut(node.cut ? others : [...others, node.peerId!])
+    onclose()
+  }
+</script>
+
+<Dialog title={node.name} publicKey={node.publicKey} {onclose}>
+  {#if session.live && !node.mine && node.index === null}<PeerActions {node} {onclose} />{/if}
+  <dl class="stack">
+    <div>
+      <dt>{t.now.avatar}</dt>
+      <dd>{session.view.avatarOf(node.publicKey).outline.name}</dd>
+    </div>
+    <div>
+      <dt>{t.now.column.state}</dt>
+      <dd>{node.cut ? t.now.state.cut : node.online ? t.now.state.online : t.now.state.offline}</dd>
+    </div>
+    {#if node.headHeight !== null}<div>
+        <dt>{t.now.column.head}</dt>
+        <dd>#{node.headHeight}</dd>
+      </div>{/if}
+    {#if node.finalHeight !== null}<div>
+        <dt>{t.now.column.final}</dt>
+        <dd>#{node.finalHeight}</dd>
+      </div>{/if}
+    {#if node.transport}<div>
+        <dt>{t.now.column.link}</dt>
+        <dd>{t.transport[node.transport][0]}: {t.transport[node.transport][1]}</dd>
+      </div>{/if}
+    <div>
+      <dt>{t.publicKey}</dt>
+      <dd><code>{shortHash(node.publicKey, 12)}</code> <CopyButton text={node.publicKey} what={t.publicKey} /></dd>
+    </div>
+  </dl>
+  {#if node.index !== null}
+    <div class="flow">
+      <button class="button" type="button" onclick={toggleOnline}>{node.online ? practiceText.takeOffline : practiceText.takeOnline}</button>
+      {#if node.mine}<p class="muted">{practiceText.watchingFrom}</p>{:else if node.online}<button class="button" type="button" onclick={focus}
+          >{practiceText.watchFrom}</button
+        >{/if}
+    </div>
+  {:else if node.peerId !== null}
+    <div class="flow"><button class="button" type="button" onclick={toggleCut}>{node.cut ? t.now.healOne : t.now.cutOne}</button></div>
+  {/if}
+</Dialog>
+
+<style>
+  dl div {
+    display: grid;
+    grid-template-columns: 7rem 1fr;
+    align-items: center;
+    gap: var(--gap-3);
+  }
+  dt {
+    color: var(--muted);
+  }
+</style>

@@ -1,0 +1,411 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { t } from '../../i18n'
+  import { useApp } from '../../shell/appContext'
+  import { familyText } from '../../ui/familyText'
+  import { countdown } from '../../ui/format'
+  import { RING_CROWD_THRESHOLD, MAX_RING_NODES, ringPositions, type RingPosition, type RingNode } from './ringLayout'
+  import { decidedHead } from '../chain/winnerStory'
+  import { speechBubbles } from './feedEvents'
+  import { readFollowerDial, RAPID_INTERVAL_MS, readDial } from './dialReading'
+  import { glide, batchChange, scheduleChange } from '../../ui/motion'
+  import type { NodeState } from '../../session/nodeState.svelte'
+  import { ElementVisibility } from '../../ui/elementVisibility.svelte'
+  import Dial from './Dial.svelte'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import RingCanvas from './RingCanvas.svelte'
+  import PartitionLine from './PartitionLine.svelte'
+  import VoteDots from './VoteDots.svelte'
+
+  /**
+   * Draws the nodes in a ring around the clock, with the proposals for the next block in the
+   * centre.
+   * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
+   * - `showsMessages`: animates every message between nodes. Otherwise, only proposals and votes
+   *   move to the centre.
+   * - `firstHalfCount`: the number of nodes in the first half of a partition, or null if there is
+   *   no partition.
+   */
+  let {
+    view,
+    nodes,
+    onpick,
+    onjoin = null,
+    showsMessages = false,
+    firstHalfCount = null
+  }: {
+    view: NodeState
+    nodes: readonly RingNode[]
+    onpick: (node: RingNode) => void
+    onjoin?: (() => void) | null
+    showsMessages?: boolean
+    firstHalfCount?: number | null
+  } = $props()
+  const { session } = useApp()
+
+  /** The space per node on the ring: a 44 px touch target plus a gap. */
+  const TILE_PX = 48
+  /** With more nodes than this, avatars are smaller. */
+  const MAX_LARGE_AVATARS = 8
+  /** The most proposals that fit in the centre of the ring. */
+  const MAX_PROPOSERS_SHOWN = 6
+  const DROPPED_SHOWN_MS = 3000
+  /** Loading that takes longer than this shows an explanation. */
+  const SLOW_MS = 5000
+  /**
+   * For this fraction of the block interval, the last winner celebrates and all avatars look
+   * towards the chain.
+   */
+  const CELEBRATION_FRACTION = 0.45
+  /** The largest ratio of width to height at which the layout still looks like a ring. */
+  const MAX_STRETCH = 1.3
+  /**
+   * With a shorter block interval, proposals and votes appear without animation, which would
+   * otherwise run half of the time. Only the chain still slides.
+   */
+  const MIN_ANIMATED_INTERVAL_MS = 3000
+  /**
+   * How long the clock's update at the start of a round waits to share a paint with the round's
+   * data. A node reports a new round within this time.
+   */
+  const ROUND_START_GRACE_MS = 450
+  /** These animations are short enough to finish before the next event. */
+  const PROPOSAL_ANIMATION_MS = 200
+  const JOIN_ANIMATION_MS = 260
+
+  const seen = new ElementVisibility()
+  /** In a wide window the ring is beside the chain, which then enters from the left. */
+  const wide = matchMedia('(min-width: 960px)')
+  const reduced = matchMedia('(prefers-reduced-motion: reduce)')
+  let isBesideChain = $state(wide.matches)
+  let size = $state(0)
+  let availableWidth = $state(0)
+  let dropped = $state(0)
+  /** The time until the next block. `share` is the elapsed fraction of the interval. */
+  let remainingMs = $state(0)
+  let share = $state(0)
+  let slow = $state(false)
+
+  const isCrowd = $derived(nodes.length > RING_CROWD_THRESHOLD)
+  const radius = $derived(Math.max(0, size / 2 - (isCrowd ? 30 : 46)))
+  const capacity = $derived(Math.max(5, Math.min(MAX_RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onjoin ? 1 : 0))))
+  const onRing = $derived(nodes.slice(0, capacity))
+  /**
+   * A phone has more space at the sides than above, so stretching keeps the names clear of the
+   * clock. The message animation needs a circle.
+   */
+  const stretch = $derived(isBesideChain || showsMessages ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius)))
+  const positions = $derived(ringPositions(onRing.length + (onjoin ? 1 : 0), isBesideChain ? 'left' : 'top').map(({ x, y }) => ({ x: x * stretch, y })))
+  const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
+  const avatarSize = $derived(isCrowd ? '30px' : nodes.length > MAX_LARGE_AVATARS ? '38px' : 'clamp(40px, 9cqi, 56px)')
+  const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
+  const round = $derived(view.round)
+  const intervalMs = $derived(view.status?.room.blockIntervalMs ?? 0)
+  /** When the newest block was due, by this device's clock. */
+  const lastBlockDueAt = $derived(head === null ? 0 : head.timestamp - (view.status?.roomAheadMs ?? 0))
+  const text = $derived(familyText(round?.rules ?? view.rules))
+  const isStatic = () => reduced.matches || (round?.blockIntervalMs ?? 0) <= RAPID_INTERVAL_MS
+  const skipsAnimation = () => reduced.matches || (round?.blockIntervalMs ?? 0) < MIN_ANIMATED_INTERVAL_MS
+  const proposals = $derived([...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank))
+  const leadingVotes = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
+  const celebratingWinner = $derived(!isCrowd && head !== null && head.height > 0 && head.status !== 'tentative' && share < CELEBRATION_FRACTION && !isStatic() ? head.proposer : null)
+
+  /**
+   * The latest speech bubble of each agent. Reading `share` re-evaluates this several times per
+   * round, so that old bubbles expire.
+   */
+  const said = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
+
+  $effect(() => {
+    const dialIntervalMs = round?.blockIntervalMs ?? intervalMs
+    if ((!round && lastBlockDueAt === 0) || dialIntervalMs === 0 || !seen.isVisible) return
+    let cancel = (): void => undefined
+    const read = (at: number): void => {
+      const reading = round ? readDial(round.startAt - at, dialIntervalMs) : readFollowerDial(lastBlockDueAt, dialIntervalMs, at)
+      remainingMs = reading.remainingMs
+      share = reading.share
+      if (reading.nextMs === Infinity) return
+      const next = at + reading.nextMs
+      const startsRound = round && next >= round.startAt
+      cancel = scheduleChange((next - view.now()) / view.speed, () => read(Math.max(next, view.now())), startsRound ? ROUND_START_GRACE_MS : undefined)
+    }
+    // Update the time in the same paint as the new round, or as soon as the ring becomes visible.
+    batchChange(() => read(view.now()))
+    return () => cancel()
+  })
+  $effect(() => {
+    const updateLayout = () => (isBesideChain = wide.matches)
+    wide.addEventListener('change', updateLayout)
+    return () => wide.removeEventListener('change', updateLayout)
+  })
+  $effect(() => {
+    if (nodes.length > 0) return
+    const timer = setTimeout(() => (slow = true), SLOW_MS)
+    return () => clearTimeout(timer)
+  })
+  $effect(() => {
+    if (dropped === 0) return
+    const timer = setTimeout(() => (dropped = 0), DROPPED_SHOWN_MS)
+    return () => clearTimeout(timer)
+  })
+
+  /**
+   * A node that has dropped out is drawn asleep. A node that was deliberately cut off or switched
+   * off has crossed eyes.
+   */
+  const eyesOf = (node: RingNode) => (node.cut || (!node.online && node.index !== null) ? 'crossed' : node.online ? 'open' : 'closed')
+  /**
+   * Avatars look at the centre or, just after a block has won, at the point where the chain enters.
+   */
+  const gazeOf = ({ x, y }: RingPosition): readonly [number, number] => {
+    if (celebratingWinner === null) return [-x, -y]
+    const [right, down] = isBesideChain ? [-1 - x, -y] : [-x, -1 - y]
+    const distance = Math.hypot(right, down) || 1
+    return [right / distance, down / distance]
+  }
+  /** Moves a proposal from its proposer's position to the centre, once. */
+  const animateProposal = (block: HTMLElement) =>
+    untrack(() => {
+      const from = positionByKey.get(block.dataset.maker!)
+      if (from && !skipsAnimation()) glide(block, fraction => ({ transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)` }), PROPOSAL_ANIMATION_MS)
+    })
+  let isSettled = false
+  /**
+   * Drops a node into its position if it joined after the first render or is this tab's own node.
+   */
+  const animateJoin = (element: Element) => {
+    if (isSettled || element.classList.contains('mine')) glide(element, fraction => ({ transform: `translateY(${-1.5 * fraction}rem)`, opacity: 1 - fraction }), JOIN_ANIMATION_MS)
+  }
+  $effect(() => void (isSettled = nodes.length > 0))
+  const stateOf = (node: RingNode) => `${t.now.nodeState(node.online, node.headHeight)}${node.mine && session.live ? `, ${t.you}` : ''}`
+</script>
+
+<section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
+  <div class="ring" bind:clientWidth={size} {@attach seen.watch}>
+    {#if size > 0}
+      <Dial {radius} {size} {share} />
+      {#if firstHalfCount !== null}
+        <PartitionLine {positions} {radius} {size} {firstHalfCount} fromLeft={isBesideChain} />
+      {/if}
+      {#if showsMessages}
+        <RingCanvas {view} positions={positionByKey} {radius} isVisible={seen.isVisible} {isStatic} ondropped={count => (dropped += count)} />
+      {:else}
+        <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
+      {/if}
+      <div class="centre">
+        {#if nodes.length === 0}
+          <p class="label wait">{slow ? t.now.loadingSlow : t.now.loading}</p>
+        {:else}
+          <p class="label when">{text.clock[remainingMs > 0 ? 0 : 1]}</p>
+          <p class="time" translate="no">{countdown(remainingMs)}</p>
+          {#if round}
+            <p class="label">{t.now.forBlock(round.height)}</p>
+            <p class="makers" aria-hidden="true">
+              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}<span class={{ behind: votes < leadingVotes }} data-maker={proposer} {@attach animateProposal}
+                  ><Avatar publicKey={proposer} size="16px" /></span
+                >{/each}
+            </p>
+            <p class="label votes">{t.now.votes(leadingVotes, round.neededWeight)}</p>
+          {/if}
+        {/if}
+      </div>
+      <ul class={{ dense: isCrowd }} style:--face={avatarSize}>
+        {#each onRing as node, i (node.publicKey)}
+          <li
+            class={firstHalfCount === null ? undefined : i < firstHalfCount ? 'first' : 'second'}
+            style:left="{size / 2 + positions[i]!.x * radius}px"
+            style:top="{size / 2 + positions[i]!.y * radius}px"
+          >
+            {#if said.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span class="says" aria-hidden="true">{said.get(node.publicKey) ?? t.now.mineWon}</span
+              >{/if}
+            <button
+              type="button"
+              class={{ off: !node.online || node.cut, mine: node.mine && session.live, observer: !node.validator }}
+              onclick={() => onpick(node)}
+              title={node.name}
+              aria-label="{node.name}, {stateOf(node)}"
+              {@attach animateJoin}
+            >
+              <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
+            </button>
+            <span class="name" aria-hidden="true" translate="no">{node.name}</span>
+          </li>
+        {/each}
+        {#if onjoin && nodes.length > 0}
+          {@const position = positions.at(-1)!}
+          <li class="seat" style:left="{size / 2 + position.x * radius}px" style:top="{size / 2 + position.y * radius}px">
+            <button type="button" onclick={onjoin} aria-label={t.now.takeFreeSlot}></button>
+            <span class="name" aria-hidden="true">{t.now.freeSlot}</span>
+          </li>
+        {/if}
+      </ul>
+    {/if}
+  </div>
+  {#if nodes.length > onRing.length}<p class="muted small">{t.now.nodesMore(nodes.length - onRing.length)}</p>{/if}
+  {#if dropped > 0}<p class="muted small">{t.now.messagesDropped(dropped)}</p>{/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    justify-items: center;
+    gap: var(--gap-2);
+  }
+  .ring {
+    container-type: inline-size;
+    position: relative;
+    width: var(--ring, 100%);
+    aspect-ratio: 1;
+  }
+  /*
+   * The clock's text changes every second. Containment stops that from affecting the rest of the
+   * layout.
+   */
+  .centre {
+    contain: strict;
+    position: absolute;
+    inset: 0;
+    display: grid;
+    align-content: center;
+    justify-items: center;
+    pointer-events: none;
+  }
+  /* The text has the dial's background colour, so that messages pass behind it. */
+  .centre p {
+    padding: 0 0.3em;
+    border-radius: 99px;
+    background: var(--card);
+  }
+  .label {
+    color: var(--muted);
+    font-size: var(--step-small);
+  }
+  .makers {
+    display: flex;
+    gap: 3px;
+    height: 22px;
+  }
+  /* Each proposal is drawn as a small block. */
+  .makers span {
+    display: grid;
+    place-items: center;
+    width: 22px;
+    border: 1px solid var(--edge);
+    border-radius: 5px;
+    background: var(--card);
+  }
+  .makers .behind {
+    opacity: 0.35;
+  }
+  .wait {
+    max-width: 14rem;
+    text-align: center;
+  }
+  .votes {
+    font-variant-numeric: tabular-nums;
+  }
+  .time {
+    font: 700 clamp(1.75rem, 11cqi, 3.5rem) / 1.1 var(--sans);
+    font-variant-numeric: tabular-nums;
+    letter-spacing: -0.02em;
+  }
+  li {
+    position: absolute;
+    translate: -50% calc(-1 * max(24px, var(--face) / 2));
+    display: grid;
+    justify-items: center;
+    width: 6.5rem;
+    pointer-events: none;
+    transition: transform 0.4s;
+  }
+  /*
+   * The halves of a partition move apart: right and left, or up and down when the ring is beside
+   * the chain.
+   */
+  .first {
+    transform: translateX(13px);
+  }
+  .second {
+    transform: translateX(-13px);
+  }
+  @media (min-width: 960px) {
+    .first {
+      transform: translateY(-13px);
+    }
+    .second {
+      transform: translateY(13px);
+    }
+  }
+  li button {
+    display: grid;
+    place-items: center;
+    box-sizing: content-box;
+    min-width: 44px;
+    min-height: 44px;
+    width: var(--face);
+    height: var(--face);
+    padding: 0;
+    border: 2px solid transparent;
+    border-radius: 50%;
+    background: none;
+    pointer-events: auto;
+  }
+  li button:hover {
+    background: var(--raised);
+  }
+  li button:focus-visible {
+    border-radius: 50%;
+  }
+  li button.mine {
+    background: var(--accent-soft);
+    box-shadow: 0 0 0 6px var(--accent-soft);
+  }
+  /* A node that is present but does not vote yet. */
+  li button.observer:not(.mine) {
+    border: 2px dotted var(--edge);
+  }
+  li button.off :global(svg) {
+    opacity: 0.5;
+  }
+  .seat button {
+    border: 3px dashed var(--accent);
+    background: var(--accent-soft);
+  }
+  .seat .name {
+    color: var(--accent);
+  }
+  .name {
+    max-width: 100%;
+    padding: 0 0.4em;
+    overflow: hidden;
+    font-size: var(--step-small);
+    font-weight: 650;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .says {
+    position: absolute;
+    bottom: calc(100% + 2px);
+    z-index: 1;
+    padding: 0.15em 0.7em;
+    border-radius: 99px;
+    background: var(--text);
+    color: var(--ground);
+    font-size: var(--step-small);
+    font-weight: 650;
+    white-space: nowrap;
+  }
+  ul.dense li {
+    width: 48px;
+  }
+  ul.dense .name {
+    display: none;
+  }
+  /* A small ring has no space for these labels between the upper nodes. */
+  @container (max-width: 280px) {
+    .when,
+    .votes {
+      display: none;
+    }
+  }
+</style>

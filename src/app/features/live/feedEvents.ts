@@ -1,0 +1,78 @@
+/** Selects the events that the feed shows and assigns their icons. */
+import type { EventView } from '../../../bridge/views'
+
+export type FeedFilter = 'all' | 'blocks' | 'social' | 'network' | 'faults'
+
+/** Maximum number of rows in the feed. Older activity can be found in the chain. */
+export const MAX_FEED_ROWS = 60
+
+const FILTER_BY_KIND: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
+  final: 'blocks',
+  won: 'blocks',
+  lost: 'blocks',
+  opinion: 'blocks',
+  reorg: 'faults',
+  evidence: 'faults',
+  'no-quorum': 'faults',
+  'quorum-back': 'faults',
+  warning: 'faults',
+  error: 'faults',
+  joined: 'network',
+  left: 'network',
+  social: 'social',
+  sync: 'network',
+  peer: 'network'
+}
+
+export const EVENT_ICON: Record<EventView['kind'], string> = {
+  final: '✓',
+  won: '★',
+  lost: '·',
+  opinion: '·',
+  reorg: '⤺',
+  evidence: '⚠',
+  'no-quorum': '⏸',
+  'quorum-back': '▶',
+  warning: '⚠',
+  error: '✕',
+  joined: '→',
+  left: '←',
+  social: '♥',
+  sync: '⇣',
+  peer: '⇄'
+}
+
+/**
+ * Returns at most MAX_FEED_ROWS matching events, newest first.
+ * @param events oldest first
+ */
+export function feedRows(events: readonly EventView[], filter: FeedFilter): EventView[] {
+  return events
+    .filter(({ kind, aside }) => aside !== true && (filter === 'all' || FILTER_BY_KIND[kind] === filter))
+    .slice(-MAX_FEED_ROWS)
+    .reverse()
+}
+
+/** Older events (from the first update or from a sync) are history and are not announced. */
+const RECENT_EVENT_MS = 10_000
+
+/**
+ * @param now Unix time in milliseconds
+ * @returns the latest recent message of each agent, by public key
+ */
+export const speechBubbles = (events: readonly EventView[], now: number): Map<string, string> =>
+  new Map(events.flatMap(({ at, agents, says: speech }) => (speech !== undefined && now - at < RECENT_EVENT_MS ? [[agents[0]!, speech] as const] : [])))
+
+/**
+ * Whether an event is recent and important enough for a toast and a screen reader announcement.
+ * @param now Unix time in milliseconds
+ */
+export const shouldAnnounce = (event: EventView, now: number) => now - event.at < RECENT_EVENT_MS && (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
+
+/** Splits an event's text around its block number, so that the number can be rendered as a link. */
+export function linkParts(event: EventView): { before: string; label: string; after: string } | null {
+  if (event.hash === null || event.height === null) return null
+  const label = `#${event.height}`
+  const at = event.text.search(new RegExp(`${label}(?!\\d)`))
+  return at < 0 ? { before: `${event.text} `, label, after: '' } : { before: event.text.slice(0, at), label, after: event.text.slice(at + label.length) }
+}

@@ -1,0 +1,45 @@
+/**
+ * Builds the Live screen's headline, which describes in one sentence what this tab's node did last.
+ */
+import type { BlockView, PeerView, Status } from '../../../bridge/views'
+import { liveText } from '../../i18n/live'
+import { isCutOff } from '../../shell/nodeCondition'
+import type { RingNode } from './ringLayout'
+
+export interface HeadlineFacts {
+  status: Status
+  /** The latest block that the chain builds on, or null if there is none yet. */
+  head: BlockView | null
+  nodes: readonly RingNode[]
+  peers: readonly PeerView[]
+  /** Whether this node proposed a block at the head's height. */
+  hasSent: boolean
+  /** Whether the head carries one of this node's memes. */
+  hasMeme: boolean
+}
+
+/** With at most this many other nodes, the headline lists who is present instead of who won. */
+const MAX_OTHERS_IN_QUIET_ROOM = 1
+
+/** Returns the other nodes that are online and not cut off. */
+const otherOnlineNodes = (nodes: readonly RingNode[]): RingNode[] => nodes.filter(({ mine, online, cut }) => !mine && online && !cut)
+
+/**
+ * Counts the nodes that this node's messages reach. A sleeping node does not count, even if its
+ * connection is still open.
+ */
+export const countReachableNodes = (nodes: readonly RingNode[], peers: readonly PeerView[]): number => (peers.some(({ cut }) => !cut) ? otherOnlineNodes(nodes).length : 0)
+
+export const isQuietRoom = (nodes: readonly RingNode[]): boolean => otherOnlineNodes(nodes).length <= MAX_OTHERS_IN_QUIET_ROOM
+
+export function headlineText({ status, head, nodes, peers, hasSent, hasMeme }: HeadlineFacts): string {
+  if (isCutOff(peers)) return liveText.cut
+  if (head === null || head.height === 0 || isQuietRoom(nodes)) return liveText.few(otherOnlineNodes(nodes).map(({ name }) => name))
+  const { proposerName: name } = head
+  const isMine = head.proposer === status.publicKey
+  if (head.status === 'tentative') return isMine ? liveText.waits : liveText.waitsFor(name)
+  if (isMine) return hasMeme ? liveText.wonWithMeme : liveText.won
+  if (head.voted === true) return liveText.voted(name)
+  if (hasSent) return liveText.sent(name)
+  return status.role === 'light' ? liveText.checked(name) : liveText.saw(name)
+}

@@ -1,0 +1,47 @@
+/** Tracks a newcomer's progress from a fresh key to becoming a validator. */
+import type { AgentView, ChainView, EventView, ValidatorSlotView, Status } from '../../../bridge/views'
+
+export interface FirstSteps extends ValidatorSlotView {
+  /** The height of this node's newest undecided block, or null if there is none. */
+  proposing: number | null
+  /** The event that reports whether this node's last decided block won or lost, and why. */
+  outcome: EventView | null
+  voting: boolean
+}
+
+/** A node counts as a newcomer for this many heights after it registers or starts voting. */
+const NEWCOMER_HEIGHTS = 24
+
+/**
+ * @returns null if there is nothing to show, because the agent is not active or is no longer a
+ *   newcomer
+ */
+export function firstSteps(status: Status, me: AgentView | null, chain: ChainView | null, events: readonly EventView[]): FirstSteps | null {
+  const { seat: validatorSlot, validator, height } = status
+  if (me !== null && me.status !== 'active') return null
+  if (validatorSlot.registeredAt !== null && height > Math.max(validatorSlot.registeredAt, validatorSlot.votesFrom ?? 0) + NEWCOMER_HEIGHTS) return null
+  const outcome = events.findLast(event => event.kind === 'won' || event.kind === 'lost') ?? null
+  const pendingBlock = chain?.blocks.findLast(
+    block => block.proposer === me?.publicKey && (block.status === 'proposed' || block.status === 'notarised' || block.status === 'tentative')
+  )
+  return { ...validatorSlot, proposing: pendingBlock?.height ?? null, outcome, voting: validator }
+}
+
+/** Whether an agent votes in this room and, if not, what it still needs. */
+export type VoteOutlook =
+  | { kind: 'voting' }
+  /** Votes are weighted by stake or space, and as far as this node knows the agent has none yet. */
+  | { kind: 'needs-deposit' | 'needs-space' }
+  | { kind: 'from'; height: number }
+  | { kind: 'too-few'; members: number; needed: number }
+  /** The agent must wait a few epochs, whether or not it is registered yet. */
+  | { kind: 'later' }
+
+export function voteOutlook(status: Pick<Status, 'validator' | 'seat' | 'room'>, me: AgentView | null): VoteOutlook {
+  const { validator, seat: validatorSlot, room } = status
+  if (validator) return { kind: 'voting' }
+  if (room.membership === 'space') return { kind: 'needs-space' }
+  if (room.membership === 'stake' && (me?.deposit ?? '0') === '0') return { kind: 'needs-deposit' }
+  if (validatorSlot.votesFrom !== null) return { kind: 'from', height: validatorSlot.votesFrom }
+  return validatorSlot.members < validatorSlot.membersNeeded ? { kind: 'too-few', members: validatorSlot.members, needed: validatorSlot.membersNeeded } : { kind: 'later' }
+}

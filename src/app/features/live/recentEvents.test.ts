@@ -1,0 +1,32 @@
+import { describe, expect, it } from 'vitest'
+import { recentEvents } from './recentEvents'
+
+const me = { publicKey: 'me', name: 'Moth-42' }
+const events = overrides => overrides.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
+const texts = overrides => recentEvents(events(overrides), me, { hash: 'head' }).map(({ text }) => text)
+
+describe('recent events near the headline', () => {
+  it('lists the node’s latest winning block and the latest event of each other agent', () => {
+    expect(
+      texts([
+        { kind: 'joined', agents: ['wren'], text: 'Wren-88 joined.' },
+        { kind: 'won', agents: ['me'] },
+        { kind: 'joined', text: 'Fern-7 joined.' },
+        { kind: 'won', agents: ['me'] },
+        { kind: 'social', text: '#4: Fern-7 publishes a meme (text): “Hi Moth-42”.' }
+      ])
+    ).toEqual(['Fern-7 publishes a meme (text): “Hi Moth-42”.', 'Your block #3 won.', 'Wren-88 joined.'])
+  })
+  it('addresses the user as “you”, and omits the head block, reactions and the user’s own actions', () => {
+    expect(
+      texts([
+        { kind: 'social', text: '#0: Fern-7 proposes an alliance to Moth-42.' },
+        { kind: 'social', text: '#1: Fern-7 reacts to a meme: love.', aside: true },
+        { kind: 'social', agents: ['me'], text: '#2: Moth-42 publishes a meme (text).' },
+        { kind: 'final', text: 'Block #3 is final.' },
+        { kind: 'won', agents: ['me'], hash: 'head' },
+        { kind: 'no-quorum', agents: [] }
+      ])
+    ).toEqual(['Fern-7 proposes an alliance to you.'])
+  })
+})

@@ -1,0 +1,42 @@
+/**
+ * Selects the recent events shown near the headline: a win by this node, and what other nodes did.
+ */
+import type { BlockView, EventView, Hex } from '../../../bridge/views'
+import { liveText } from '../../i18n/live'
+
+export interface RecentEvent {
+  seq: number
+  at: number
+  text: string
+}
+
+/** More lines would push the chain out of its position beside the clock. */
+const MAX_RECENT_EVENTS = 3
+
+/**
+ * Returns the events to show, newest first, with at most one per agent.
+ * @param events the node's events, oldest first
+ * @param head the block that the headline describes, whose events are skipped
+ */
+export function recentEvents(events: readonly EventView[], me: { publicKey: Hex; name: string }, head: Pick<BlockView, 'hash'> | null): RecentEvent[] {
+  const listedAgents = new Set<Hex>()
+  const recent: RecentEvent[] = []
+  for (const event of events.toReversed()) {
+    if (recent.length === MAX_RECENT_EVENTS) break
+    const agent = event.agents[0]
+    const text = agent === undefined || listedAgents.has(agent) || event.hash === head?.hash ? null : textOf(event, agent, me)
+    if (text === null) continue
+    listedAgents.add(agent!)
+    recent.push({ seq: event.seq, at: event.at, text })
+  }
+  return recent
+}
+
+function textOf({ kind, text, height, aside }: EventView, agent: Hex, me: { publicKey: Hex; name: string }): string | null {
+  if (agent === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
+  if (kind === 'joined' || kind === 'left') return text
+  if (kind !== 'social' || aside === true) return null
+  // Remove the block number and replace the user's name with "you", leaving quoted text unchanged.
+  const [fact = '', ...quoted] = text.replace(/^#\d+: /, '').split('“')
+  return [fact.replace(me.name, 'you'), ...quoted].join('“')
+}

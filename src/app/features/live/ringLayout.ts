@@ -1,0 +1,115 @@
+/** Lays out the nodes on the ring around the dial, leaving a gap where the chain enters. */
+import type { AgentView, Hex, PeerView, Status, Transport } from '../../../bridge/views'
+import type { SimNodeView } from '../../../bridge/api'
+
+export interface RingNode {
+  publicKey: Hex
+  name: string
+  online: boolean
+  validator: boolean
+  /** Whether this is the tab's own agent or, in the simulation, the node whose view is shown. */
+  mine: boolean
+  headHeight: number | null
+  headHash: Hex | null
+  finalHeight: number | null
+  transport: Transport | null
+  peerId: string | null
+  cut: boolean
+  /** The node's index in the simulation, or null in a live network. */
+  index: number | null
+}
+
+/** A position on the ring, as a unit vector from the centre. The y axis points down. */
+export interface RingPosition {
+  x: number
+  y: number
+}
+
+/**
+ * Maximum number of nodes on the ring. With more, each would be smaller than a touch target (44
+ * px), so the table lists the others.
+ */
+export const MAX_RING_NODES = 48
+/** Above this number of nodes, the ring on a small phone cannot show them all. */
+export const RING_CROWD_THRESHOLD = 12
+/**
+ * An offline agent is hidden this many heights after its last heartbeat, which is twice a
+ * heartbeat's lifetime.
+ */
+const HIDE_OFFLINE_AFTER_HEIGHTS = 32
+/** Maximum number of rows in the node table beside the ring. */
+export const MAX_RING_TABLE_ROWS = 200
+
+/** Returns the simulated nodes in index order. */
+export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly AgentView[]): RingNode[] {
+  const byKey = new Map(agents.map(a => [a.publicKey, a]))
+  return nodes.map((node, index) => ({
+    publicKey: node.publicKey,
+    name: node.name,
+    online: node.online,
+    validator: byKey.get(node.publicKey)?.validator ?? true,
+    mine: byKey.get(node.publicKey)?.mine ?? false,
+    headHeight: node.headHeight,
+    headHash: node.headHash,
+    finalHeight: node.finalHeight,
+    transport: null,
+    peerId: null,
+    cut: false,
+    index
+  }))
+}
+
+/**
+ * Returns the agents that a live node knows, including light nodes that do not vote. The node
+ * itself comes first and the others follow by name, so positions stay stable as agents come and go.
+ * If they do not all fit on the ring, online agents come before offline ones.
+ */
+export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView[], status: Status | null): RingNode[] {
+  const peerByKey = new Map(peers.filter(p => p.publicKey !== null).map(p => [p.publicKey!, p]))
+  const isCrowded = agents.length > RING_CROWD_THRESHOLD
+  const order = (node: RingNode) => (node.mine ? 0 : node.online || !isCrowded ? 1 : 2)
+  // An agent that has just joined appears on the chain only a block or two later.
+  const all = !status || agents.some(({ mine }) => mine) ? agents : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
+  return all
+    .filter(
+      agent => agent.mine || agent.online || (agent.status !== 'left' && (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
+    )
+    .map((agent): RingNode => {
+      const peer = peerByKey.get(agent.publicKey)
+      const ownStatus = agent.mine ? status : null
+      return {
+        publicKey: agent.publicKey,
+        name: agent.name,
+        online: agent.mine || agent.online,
+        validator: agent.validator,
+        mine: agent.mine,
+        headHeight: ownStatus?.height ?? null,
+        headHash: ownStatus?.headHash ?? null,
+        finalHeight: (ownStatus ?? peer)?.finalHeight ?? null,
+        transport: peer?.transport ?? null,
+        peerId: peer?.peerId ?? null,
+        cut: peer?.cut ?? false,
+        index: null
+      }
+    })
+    .sort((a, b) => order(a) - order(b) || (`${a.name} ${a.publicKey}` < `${b.name} ${b.publicKey}` ? -1 : 1))
+}
+
+/**
+ * Returns the size of the first side of a partition. That side gets the extra node if the count is
+ * odd.
+ */
+export const firstHalfSize = (count: number): number => Math.ceil(count / 2)
+
+/** The gap left for the chain is at least a sixth of the circle, however many nodes there are. */
+const GAP_RADIANS = Math.PI / 3
+
+/**
+ * Returns `count` evenly spaced positions, clockwise from the gap.
+ * @param gap where the chain enters: from the left or, on a phone, from the top
+ */
+export function ringPositions(count: number, gap: 'left' | 'top' = 'top'): RingPosition[] {
+  const step = Math.min((2 * Math.PI) / count, (2 * Math.PI - GAP_RADIANS) / Math.max(1, count - 1))
+  const first = (gap === 'left' ? -Math.PI / 2 : 0) + Math.PI - ((count - 1) / 2) * step
+  return Array.from({ length: count }, (_, i) => ({ x: Math.sin(first + i * step), y: -Math.cos(first + i * step) }))
+}

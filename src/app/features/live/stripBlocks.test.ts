@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest'
+import { newestBlocks } from './stripBlocks'
+
+/**
+ * In `blocks`, `2b<1a` is the second-ranked block at height 2, whose parent is the first-ranked
+ * block at height 1.
+ */
+const shown = (blocks, headHash, below = Infinity, count = 8) => {
+  const views = blocks.split(' ').map(text => {
+    const [hash, parent, status = 'final'] = text.split(/[<:]/)
+    return { hash, parent, status, height: Number(hash[0]), rank: 'abc'.indexOf(hash[1]) }
+  })
+  return newestBlocks({ blocks: views, headHash }, below, count).map(({ hash }) => hash)
+}
+
+it('follows the head’s ancestors regardless of rank, omitting the genesis and the undecided height', () => {
+  const blocks = '0a< 1a<0a 1b<0a 2a<1a 2c<1b 3a<2c'
+  expect(shown(blocks, '2c', 3)).toEqual(['2c', '1b'])
+  expect(shown(blocks, '3a', 3, 1)).toEqual(['2c'])
+})
+
+it('continues below a gap in the chain with blocks that are not stale', () => {
+  expect(shown('2a<1a:stale 2b<1a 7a<6a', '7a')).toEqual(['7a', '2b'])
+})

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import type { MemeContentView } from '../../../bridge/memes'
+  import { describeMeme } from './describeMeme'
+  import { thumbnailOf, type PictureUse } from './thumbnails'
+
+  /** Renders a meme as an image, with a text description for screen readers. */
+  let { id, content, caption = '', use = 'card' }: { id: string; content: MemeContentView; caption?: string; use?: PictureUse } = $props()
+
+  function show(canvas: HTMLCanvasElement) {
+    let isMounted = true
+    void thumbnailOf(id, content, use).then(bitmap => {
+      if (!isMounted) return
+      canvas.width = canvas.height = bitmap.width
+      canvas.getContext('2d')!.drawImage(bitmap, 0, 0)
+      canvas.dataset.painted = 'yes'
+    })
+    return () => (isMounted = false)
+  }
+</script>
+
+<div role="img" aria-label="{describeMeme(content)}{caption === '' ? '' : ` ${caption}`}">
+  <canvas {@attach show} width="1" height="1"></canvas>
+</div>
+
+<style>
+  canvas {
+    display: block;
+    width: 100%;
+    aspect-ratio: 1;
+    border-radius: var(--radius-small);
+    background: var(--raised);
+  }
+</style>

@@ -1,0 +1,105 @@
+<script lang="ts">
+  import type { MemeView } from '../../../../bridge/memes'
+  import { memeText } from '../../../i18n/memes'
+  import AgentLabel from '../../../ui/AgentLabel.svelte'
+  import { blockHref, memeHref, remixHref } from '../../../shell/routes'
+  import MemeImage from '../MemeImage.svelte'
+  import Reactions from './Reactions.svelte'
+
+  /** Shows one meme in the gallery, with its creator, scores and reactions. */
+  let { meme, onhide }: { meme: MemeView; onhide: () => void } = $props()
+  const text = memeText.gallery
+</script>
+
+<article class="card stack" data-meme={meme.id}>
+  <a class="picture" href={memeHref(meme.id)}>
+    {#if meme.content}<MemeImage id={meme.id} content={meme.content} caption={meme.caption} />{:else}<span class="gone muted">{text.gone}</span>{/if}
+  </a>
+  {#if meme.caption !== ''}<p class="caption">{meme.caption}</p>{/if}
+  <p class="who">
+    <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
+    <a class="small" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
+    {#if meme.automatic}<span class="small muted">{text.automatic}</span>{/if}
+    {#if !meme.final}<span class="small muted">{text.notFinal}</span>{/if}
+  </p>
+  {#if meme.quality}
+    <dl>
+      <div>
+        <dt>{text.quality}</dt>
+        <dd>{meme.quality.quality}</dd>
+      </div>
+      <div>
+        <dt>{text.influence}</dt>
+        <dd>{meme.influence}</dd>
+      </div>
+      <div>
+        <dt>{text.virality}</dt>
+        <dd>{meme.virality}</dd>
+      </div>
+    </dl>
+  {/if}
+  <Reactions {meme} />
+  <p class="more">
+    {#if meme.tags.length > 0}<span class="tags small muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</span>{/if}
+    <span>
+      {#if !meme.mine}<button class="button plain" type="button" onclick={onhide} aria-label={text.hideOne(meme.creatorName)}>{text.hide}</button>{/if}
+      <a class="button" href={remixHref(meme.id)}>{text.remix}</a>
+    </span>
+  </p>
+</article>
+
+<style>
+  article {
+    align-content: start;
+    padding: var(--gap-3);
+  }
+  .picture {
+    display: block;
+    border-radius: var(--radius-small);
+  }
+  .gone {
+    display: grid;
+    place-items: center;
+    aspect-ratio: 1;
+    padding: var(--gap-4);
+    border: 2px dashed var(--edge);
+    border-radius: var(--radius-small);
+    text-align: center;
+  }
+  .caption {
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  .who,
+  .more {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--gap-1) var(--gap-3);
+  }
+  .who a {
+    display: inline-flex;
+    align-items: center;
+    min-height: 32px;
+  }
+  .more {
+    justify-content: space-between;
+  }
+  .tags {
+    overflow-wrap: anywhere;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: var(--gap-2);
+    text-align: center;
+  }
+  dt {
+    color: var(--muted);
+    font-size: var(--step-small);
+  }
+  dd {
+    font-weight: 700;
+    font-variant-numeric: tabular-nums;
+  }
+</style>

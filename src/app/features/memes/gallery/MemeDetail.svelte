@@ -1,0 +1,125 @@
+<script lang="ts">
+  import type { Result } from '../../../../bridge/api'
+  import type { Hex } from '../../../../bridge/views'
+  import type { MemeView } from '../../../../bridge/memes'
+  import { memeText } from '../../../i18n/memes'
+  import { useApp } from '../../../shell/appContext'
+  import AgentLabel from '../../../ui/AgentLabel.svelte'
+  import CopyButton from '../../../ui/CopyButton.svelte'
+  import ProofLink from '../../proofs/ProofLink.svelte'
+  import NodeNeeded from '../../room/NodeNeeded.svelte'
+  import { shortHash } from '../../../ui/format'
+  import type { HiddenMemes } from './hiddenMemes.svelte'
+  import { describeMeme } from '../describeMeme'
+  import { blockHref, GALLERY_HREF, memeHref, remixHref } from '../../../shell/routes'
+  import MemeImage from '../MemeImage.svelte'
+  import QualityBars from '../QualityBars.svelte'
+  import Reactions from './Reactions.svelte'
+
+  /** Shows one meme with all the data that the chain stores about it. */
+  let { id, hidden }: { id: Hex; hidden: HiddenMemes } = $props()
+  const { session, router } = useApp()
+  const text = memeText.gallery
+  let result = $state.raw<Result<MemeView> | null>(null)
+  const version = $derived(session.node.social?.memes.version)
+  const finalHeight = $derived(session.node.status?.finalHeight)
+  $effect(() => {
+    void [version, finalHeight]
+    if (session.live) void session.tab.ask(api => api.meme(id)).then(answer => (result = answer))
+  })
+
+  const hide = (meme: MemeView) => {
+    hidden.hide(meme.id)
+    router.go(GALLERY_HREF)
+  }
+  const mute = (meme: MemeView) => {
+    hidden.mute(meme.creator)
+    router.go(GALLERY_HREF)
+  }
+</script>
+
+{#snippet memeLinks(label: string, ids: Hex[])}
+  {#if ids.length > 0}
+    <p>
+      {label}
+      {#each ids as other (other)}<a class="id" href={memeHref(other)}><code>{shortHash(other)}</code></a>{/each}
+    </p>
+  {/if}
+{/snippet}
+
+<p><a href={GALLERY_HREF}>← {text.close}</a></p>
+{#if !session.live}
+  <NodeNeeded needsNode={text.needsNode} />
+{:else if result?.ok}
+  {@const meme = result.value}
+  <article class="card">
+    <div class="picture stack">
+      {#if meme.content}{#key meme.id}<MemeImage id={meme.id} content={meme.content} caption={meme.caption} use="page" />{/key}
+        <p class="small muted">{describeMeme(meme.content)}</p>
+      {:else}<p class="muted">{text.gone}</p>{/if}
+    </div>
+    <div class="facts stack wide">
+      {#if meme.caption !== ''}<p class="caption">{meme.caption}</p>{/if}
+      <p>
+        <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
+        <a class="id" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
+        {#if !meme.final}<span class="muted">{text.notFinal}</span>{/if}
+      </p>
+      <p>
+        <code>{shortHash(meme.id, 20)}</code>
+        <CopyButton text={meme.id} what={memeText.publish.id} />{#if meme.final}<ProofLink subject={`meme/${meme.id}`} what={text.proofOf} />{/if}
+      </p>
+      <Reactions {meme} />
+      {#if meme.suggestion && meme.myReaction === null}<p class="small muted">
+          {text.suggestion(meme.suggestion.personality, text.reactions[meme.suggestion.reaction])}
+        </p>{/if}
+      {#if meme.quality}
+        <QualityBars quality={meme.quality} />
+        <p class="muted">{text.influence} <strong>{meme.influence}</strong> · {text.virality} <strong>{meme.virality}</strong></p>
+      {/if}
+      {#if meme.tags.length > 0}<p class="muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</p>{/if}
+      {@render memeLinks(text.remixOf, meme.references)}
+      {@render memeLinks(text.remixes, meme.referredBy)}
+      <p class="actions">
+        <a class="button primary" href={remixHref(meme.id)}>{text.remix}</a>
+        {#if !meme.mine}
+          <button class="button" type="button" onclick={() => hide(meme)}>{text.hide}</button>
+          <button class="button" type="button" onclick={() => mute(meme)}>{text.mute(meme.creatorName)}</button>
+        {/if}
+      </p>
+      <p class="small muted">{text.hideNote}</p>
+    </div>
+  </article>
+{:else if result}
+  <p role="alert">{text.unknown}</p>
+{/if}
+
+<style>
+  article {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-5);
+  }
+  .facts {
+    align-content: start;
+  }
+  .picture {
+    align-content: start;
+  }
+  .caption {
+    font-size: var(--step-1);
+    font-weight: 650;
+    overflow-wrap: anywhere;
+  }
+  .id {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--target);
+    margin-inline-end: var(--gap-2);
+  }
+  @media (min-width: 800px) {
+    article {
+      grid-template-columns: minmax(0, 1.1fr) minmax(0, 1fr);
+    }
+  }
+</style>

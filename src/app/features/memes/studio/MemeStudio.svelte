@@ -1,0 +1,280 @@
+<script lang="ts">
+  import type { Result } from '../../../../bridge/api'
+  import type { Hex } from '../../../../bridge/views'
+  import type { MemeInspection, MemeView } from '../../../../bridge/memes'
+  import { memeText } from '../../../i18n/memes'
+  import { useApp } from '../../../shell/appContext'
+  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { memeHref } from '../../../shell/routes'
+  import { saveFile } from '../../../ui/saveFile'
+  import { browserStorage } from '../../../session/browserStorage'
+  import { loadFontFor, textOf } from '../font'
+  import { paintMeme } from '../memePainter'
+  import { StudioState } from './studioState.svelte'
+  import LayerList from './LayerList.svelte'
+  import LayerTools from './LayerTools.svelte'
+  import MemeCanvas from './MemeCanvas.svelte'
+  import PublishPanel from './PublishPanel.svelte'
+  import ToolPanel from './ToolPanel.svelte'
+
+  /**
+   * The studio in which the user creates and publishes memes. The draft survives a reload, and the
+   * node validates and scores it during editing.
+   */
+  let { remixOf }: { remixOf: Hex | null } = $props()
+  const { session, announcer } = useApp()
+  const studio = new StudioState(browserStorage())
+  const id = $props.id()
+  const text = memeText.studio
+
+  /** The node inspects the draft once the user has made no change for this long. */
+  const INSPECT_DELAY_MS = 250
+  /** The side length of an exported PNG. */
+  const EXPORT_SIDE_PX = 1080
+
+  let inspection = $state.raw<Result<MemeInspection> | null>(null)
+  let latestRequestId = 0
+  let sending = $state(false)
+  let failure = $state('')
+  /** The meme that was most recently published from this studio. */
+  let sent = $state.raw<{ id: Hex; attached: boolean } | null>(null)
+  let sentView = $state.raw<MemeView | null>(null)
+
+  const headHash = $derived(session.node.status?.headHash)
+  $effect(() => {
+    const draft = studio.memeDraft
+    void headHash
+    if (!session.live) {
+      inspection = null
+      return
+    }
+    const requestId = ++latestRequestId
+    const timer = setTimeout(async () => {
+      const result = await session.tab.ask(api => api.inspectMeme(draft))
+      if (requestId === latestRequestId) inspection = result
+    }, INSPECT_DELAY_MS)
+    return () => clearTimeout(timer)
+  })
+  $effect(() => {
+    void headHash
+    void session.node.status?.finalHeight
+    if (sent === null || sentView?.final) return
+    const { id } = sent
+    void session.tab.ask(api => api.meme(id)).then(result => (sentView = result.ok ? result.value : null))
+  })
+  $effect(() => {
+    if (remixOf === null) return
+    const parent = remixOf
+    void session.tab
+      .ask(api => api.meme(parent))
+      .then(({ ok, ...result }) => {
+        if (ok && 'value' in result && result.value.content) studio.remix(result.value.content, parent, result.value.tags)
+      })
+  })
+  $effect(() => () => studio.flush())
+
+  async function publish(attach: boolean) {
+    failure = ''
+    sending = true
+    const draft = studio.memeDraft
+    const inspected = await session.tab.ask(api => api.inspectMeme(draft))
+    const result = inspected.ok ? await session.tab.submit({ kind: 'meme', draft, attach }) : inspected
+    sending = false
+    if (!result.ok) failure = result.message
+    else if (inspected.ok) {
+      sentView = null
+      sent = { id: inspected.value.id, attached: attach }
+      announcer.announceNow(attach ? memeText.publish.attached : memeText.publish.sent)
+    }
+  }
+
+  async function savePng() {
+    const canvas = new OffscreenCanvas(EXPORT_SIDE_PX, EXPORT_SIDE_PX)
+    const context = canvas.getContext('2d')
+    if (!context) return
+    await loadFontFor(textOf(studio.content))
+    paintMeme(context, studio.content, EXPORT_SIDE_PX, studio.backdrop?.bitmap ?? null)
+    const png = await canvas.convertToBlob({ type: 'image/png' })
+    saveFile(`quorumble-${studio.draft.kind}.png`, png, png.type)
+    announcer.announceNow(text.saved)
+  }
+
+  function onkey(event: KeyboardEvent) {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || (event.target as HTMLElement).closest('input, textarea')) return
+    const key = event.key.toLowerCase()
+    if (key !== 'z' && key !== 'y') return
+    event.preventDefault()
+    if (key === 'y' || event.shiftKey) studio.redo()
+    else studio.undo()
+  }
+  const progress = $derived(
+    sent === null
+      ? ''
+      : sentView === null
+        ? sent.attached
+          ? memeText.publish.attached
+          : memeText.publish.waiting
+        : sentView.final
+          ? memeText.publish.final(sentView.height)
+          : memeText.publish.inBlock(sentView.height)
+  )
+</script>
+
+<svelte:window onkeydown={onkey} onpagehide={() => studio.flush()} />
+
+<div class="studio stack far">
+  <div class="stage stack wide">
+    <div class="bar flow">
+      <SegmentedControl
+        label={text.kind.label}
+        options={[
+          ['picture', text.kind.picture],
+          ['text', text.kind.text],
+          ['ascii', text.kind.ascii]
+        ] as const}
+        bind:value={() => studio.draft.kind, kind => studio.setKind(kind)}
+      />
+      <span class="grow"></span>
+      <button class="button plain icon" type="button" onclick={() => studio.undo()} disabled={!studio.canUndo} title={text.undo}
+        ><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" /></svg><span
+          class="visually-hidden">{text.undo}</span
+        ></button
+      >
+      <button class="button plain icon" type="button" onclick={() => studio.redo()} disabled={!studio.canRedo} title={text.redo}
+        ><svg viewBox="0 0 24 24" aria-hidden="true"><path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" /></svg><span
+          class="visually-hidden">{text.redo}</span
+        ></button
+      >
+    </div>
+    <MemeCanvas {studio} />
+    <div class="flow">
+      <button
+        class="button primary"
+        type="button"
+        onclick={() => publish(false)}
+        disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}>{memeText.publish.now}</button
+      >
+      {#if session.full || !session.live}
+        <button
+          class="button"
+          type="button"
+          onclick={() => publish(true)}
+          title={memeText.publish.attachHint}
+          disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}>{memeText.publish.attach}</button
+        >
+      {/if}
+      <button class="button plain" type="button" onclick={savePng}>{text.save}</button>
+      <button class="button plain" type="button" onclick={() => studio.startOver()}>{text.startOver}</button>
+    </div>
+    {#if sent}
+      <p class="progress actions" role="status" data-testid="progress">
+        <span aria-hidden="true">{sentView?.final ? '✓' : '…'}</span>
+        {progress}
+        {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
+      </p>
+    {:else}
+      <p class="muted small">{memeText.publish.forGood}</p>
+    {/if}
+    {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
+    {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
+  </div>
+
+  <div class="side card stack far">
+    {#if studio.draft.kind === 'picture'}
+      {#if studio.layer && !studio.drawing}<LayerTools {studio} layer={studio.layer} />{/if}
+      <ToolPanel {studio} />
+      <LayerList {studio} />
+    {:else}
+      {@const kind = studio.draft.kind}
+      <label for="{id}-plain">{text.plainLabel[kind]}</label>
+      <textarea
+        id="{id}-plain"
+        class={{ mono: kind === 'ascii' }}
+        rows={kind === 'ascii' ? 16 : 10}
+        maxlength={kind === 'ascii' ? 1200 : 1000}
+        wrap={kind === 'ascii' ? 'off' : 'soft'}
+        spellcheck={kind === 'text'}
+        value={studio.draft[kind]}
+        oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}></textarea>
+    {/if}
+  </div>
+
+  <div class="publish"><PublishPanel {studio} {inspection} /></div>
+</div>
+
+<style>
+  .studio {
+    align-items: start;
+  }
+  .grow {
+    flex: 1;
+  }
+  .bar svg {
+    width: 22px;
+    height: 22px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .bar .button:disabled {
+    border-color: transparent;
+    opacity: 0.35;
+  }
+  label {
+    color: var(--muted);
+    font-size: var(--step-small);
+    font-weight: 600;
+  }
+  textarea.mono {
+    line-height: 1.15;
+    overflow-wrap: normal;
+  }
+  .progress {
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--accent-soft);
+  }
+  /* On a phone, keep the picture visible while the user types its text. */
+  @media (max-width: 719px) {
+    .stage {
+      display: contents;
+    }
+    .stage > :global(.frame) {
+      position: sticky;
+      top: 0;
+      z-index: 1;
+      width: min(100%, 42dvh);
+      margin-inline: auto;
+    }
+  }
+  @media (min-width: 720px) {
+    .studio {
+      grid-template-columns: minmax(0, 1.1fr) minmax(0, 1fr);
+    }
+    .stage {
+      position: sticky;
+      top: var(--gap-4);
+      grid-row: 1 / span 2;
+    }
+    /* Limit the canvas size so that the publishing status below it stays visible. */
+    .stage > :global(.frame) {
+      width: min(100%, max(18rem, 100dvh - 25.5rem));
+    }
+    .publish {
+      grid-column: 2;
+    }
+  }
+  @media (min-width: 1120px) {
+    .studio {
+      grid-template-columns: minmax(0, 30rem) minmax(0, 1fr) minmax(0, 21rem);
+    }
+    .stage {
+      grid-row: auto;
+    }
+    .publish {
+      grid-column: auto;
+    }
+  }
+</style>

@@ -1,0 +1,156 @@
+<script lang="ts">
+  import type { MemeInspection } from '../../../../bridge/memes'
+  import type { Result } from '../../../../bridge/api'
+  import { memeText } from '../../../i18n/memes'
+  import { useApp } from '../../../shell/appContext'
+  import CopyButton from '../../../ui/CopyButton.svelte'
+  import NodeNeeded from '../../room/NodeNeeded.svelte'
+  import { shortHash } from '../../../ui/format'
+  import { memeHref } from '../../../shell/routes'
+  import { classModeration } from '../classModeration.svelte'
+  import { TAGS_MAX, type StudioState } from './studioState.svelte'
+  import QualityBars from '../QualityBars.svelte'
+
+  /**
+   * Shows the size, ID and score that the draft would have on the chain, and edits its caption,
+   * tags and audience.
+   */
+  let { studio, inspection }: { studio: StudioState; inspection: Result<MemeInspection> | null } = $props()
+  const { session } = useApp()
+  const id = $props.id()
+  const text = memeText.publish
+  /**
+   * How many agents are offered as the audience, and how many can be chosen. The latter must match
+   * `MAX_MEME_TARGETS`.
+   */
+  const MAX_TARGETS_LISTED = 12
+  const MAX_TARGETS = 8
+  let tag = $state('')
+
+  const others = $derived(session.node.others.slice(0, MAX_TARGETS_LISTED))
+  const inspected = $derived(inspection?.ok ? inspection.value : null)
+
+  function addTag(event: Event) {
+    event.preventDefault()
+    const word = tag.trim().replace(/^#/, '').toLowerCase()
+    if (word === '' || studio.draft.tags.length >= TAGS_MAX || studio.draft.tags.includes(word)) return
+    studio.change({ tags: [...studio.draft.tags, word] })
+    tag = ''
+  }
+  const toggle = (key: string) => {
+    const { targets } = studio.draft
+    studio.change({ targets: targets.includes(key) ? targets.filter(each => each !== key) : [...targets, key].slice(0, MAX_TARGETS) })
+  }
+</script>
+
+<section class="card stack wide" aria-labelledby="{id}-title">
+  <h2 id="{id}-title">{text.heading}</h2>
+  {#if !session.live}
+    <NodeNeeded needsNode={text.needsNode} />
+  {:else if classModeration.studioLocked}
+    <p class="caution">{text.locked}</p>
+  {:else}
+    <dl>
+      <div>
+        <dt>{text.size}</dt>
+        <dd data-testid="recipe-size">{inspected ? text.sizeValue(inspected.sizeBytes, inspected.maxBytes) : text.checking}</dd>
+      </div>
+      <div>
+        <dt>{text.id}</dt>
+        <dd>
+          {#if inspected}<code data-testid="recipe-id">{shortHash(inspected.id, 12)}</code><CopyButton text={inspected.id} what={text.id} />{:else}{text.checking}{/if}
+        </dd>
+      </div>
+    </dl>
+    {#if inspected}
+      {#if inspected.quality}<QualityBars quality={inspected.quality} />{:else}<p class="muted">{text.ratedLater}</p>{/if}
+      {#if inspected.published}<p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>{/if}
+    {/if}
+  {/if}
+  {#if inspection && !inspection.ok && session.live}<p role="alert" class="error">{inspection.message}</p>{/if}
+
+  {#if studio.draft.parent !== null}
+    <p class="flow">
+      <a href={memeHref(studio.draft.parent)}>{text.remixOf(shortHash(studio.draft.parent))}</a>
+      <button class="button plain" type="button" onclick={() => studio.change({ parent: null })}>{text.dropRemix}</button>
+    </p>
+  {/if}
+  <div>
+    <label for="{id}-caption">{text.caption}</label>
+    <input
+      id="{id}-caption"
+      maxlength="280"
+      autocomplete="off"
+      value={studio.draft.caption}
+      oninput={event => studio.change({ caption: event.currentTarget.value }, 'caption')}
+      aria-describedby="{id}-caption-hint"
+    />
+    <p id="{id}-caption-hint" class="muted small">{text.captionHint}</p>
+  </div>
+  <form onsubmit={addTag}>
+    <label for="{id}-tag">{text.tags}</label>
+    <div class="row actions">
+      <input id="{id}-tag" maxlength="24" autocomplete="off" bind:value={tag} aria-describedby="{id}-tag-hint" />
+      <button class="button" type="submit" disabled={studio.draft.tags.length >= TAGS_MAX}>{text.addTag}</button>
+    </div>
+    {#if studio.draft.tags.length > 0}
+      <ul class="chips actions">
+        {#each studio.draft.tags as each (each)}<li>
+            <button
+              class="button"
+              type="button"
+              onclick={() => studio.change({ tags: studio.draft.tags.filter(other => other !== each) })}
+              aria-label={text.dropTag(each)}>#{each} <span aria-hidden="true">✕</span></button
+            >
+          </li>{/each}
+      </ul>
+    {/if}
+    <p id="{id}-tag-hint" class="muted small">{text.tagsHint}</p>
+  </form>
+  {#if others.length > 0}
+    <fieldset>
+      <legend>{text.targets} <span class="muted">{studio.draft.targets.length === 0 ? text.everybody : ''}</span></legend>
+      <div class="chips actions">
+        {#each others as agent (agent.publicKey)}<button
+            class="button"
+            type="button"
+            aria-pressed={studio.draft.targets.includes(agent.publicKey)}
+            onclick={() => toggle(agent.publicKey)}>{agent.name}</button
+          >{/each}
+      </div>
+    </fieldset>
+  {/if}
+</section>
+
+<style>
+  dl > div {
+    display: grid;
+    grid-template-columns: 7rem minmax(0, 1fr);
+    align-items: center;
+    min-height: 2rem;
+  }
+  dt,
+  label,
+  legend {
+    color: var(--muted);
+    font-size: var(--step-small);
+    font-weight: 600;
+  }
+  dd {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-1);
+  }
+  .row input {
+    flex: 1 1 8rem;
+    width: auto;
+    min-width: 0;
+  }
+  .chips {
+    padding-top: var(--gap-2);
+  }
+  .chips [aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+</style>

@@ -1,0 +1,74 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { StudioState } from './studioState.svelte'
+import { fakeStorage } from '../../../testing/fakeStorage'
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+describe('StudioState', () => {
+  it('starts with a picture based on the first template', () => {
+    const { content } = new StudioState(null)
+    expect(content).toMatchObject({ format: 'picture', picture: { template: 1 } })
+  })
+
+  it('undoes and redoes changes one gesture at a time', () => {
+    const studio = new StudioState(null)
+    const before = studio.draft
+    studio.addSticker(3)
+    const index = studio.selected
+    for (let i = 0; i < 10; i++) studio.nudge(index, { x: 5 })
+    const after = studio.draft
+    studio.undo()
+    expect(studio.picture.layers[index]).toMatchObject({ kind: 'sticker', x: after.picture.layers[index]!.x - 50 })
+    studio.undo()
+    expect(studio.draft).toBe(before)
+    expect(studio.canUndo).toBe(false)
+    studio.redo()
+    studio.redo()
+    expect(studio.draft).toBe(after)
+    expect(studio.canRedo).toBe(false)
+  })
+
+  it('undoes typed text one word at a time', () => {
+    const studio = new StudioState(null)
+    const type = (text: string, put: (written: string) => void) => {
+      for (let i = 1; i <= text.length; i++) put(text.slice(0, i))
+    }
+    type('one two three', caption => studio.change({ caption }, 'caption'))
+    const steps = Array.from({ length: 3 }, () => (studio.undo(), studio.draft.caption))
+    expect(steps).toEqual(['one two ', 'one ', ''])
+    studio.addText()
+    const index = studio.selected
+    const before = studio.picture.layers[index]
+    type('so be it', text => studio.changeLayer(index, { text }, `text ${index}`))
+    studio.undo()
+    expect(studio.picture.layers[index]).toMatchObject({ text: 'so be ' })
+    studio.undo()
+    studio.undo()
+    expect(studio.picture.layers[index]).toEqual(before)
+  })
+
+  it('restores its draft after a reload, and starts a new one if the stored draft is damaged', () => {
+    const storage = fakeStorage()
+    const studio = new StudioState(storage)
+    studio.change({ caption: 'gm' })
+    studio.addText()
+    vi.runAllTimers()
+    expect(new StudioState(storage).draft).toEqual(studio.draft)
+    for (const damaged of [
+      '{',
+      'null',
+      '{"kind":"picture"}',
+      JSON.stringify({ ...studio.draft, picture: { template: 1, ground: 0, layers: [{ kind: 'sticker' }] } })
+    ]) {
+      storage.setItem('quorumble.meme-draft', damaged)
+      expect(new StudioState(storage).draft.caption).toBe('')
+    }
+  })
+
+  it('starts a remix from the original meme’s content and references the original', () => {
+    const studio = new StudioState(null)
+    studio.remix({ format: 'text', text: 'hello' }, 'ab'.repeat(32), ['fork'])
+    expect(studio.memeDraft).toEqual({ content: { format: 'text', text: 'hello' }, caption: '', tags: ['fork'], targets: [], references: ['ab'.repeat(32)] })
+  })
+})

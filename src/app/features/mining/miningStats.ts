@@ -1,0 +1,119 @@
+/**
+ * Computes the statistics of the Turns screen: who won recent blocks, what they earned and how long
+ * this node can expect to wait. The numbers are for display only.
+ */
+import type { AgentView, BlockView, ChainView, Hex, MiningStatus } from '../../../bridge/views'
+
+/** The block that won one height. */
+export type Win = Pick<BlockView, 'hash' | 'height' | 'proposer' | 'proposerName' | 'rank' | 'status'>
+
+/** Returns the known final and notarised blocks on the head's chain, oldest first. */
+export function winnersOf(chain: Pick<ChainView, 'headHash' | 'blocks'>): Win[] {
+  const byHash = new Map(chain.blocks.map(block => [block.hash, block]))
+  const wins: Win[] = []
+  for (let block = byHash.get(chain.headHash); block !== undefined; block = byHash.get(block.parent)) {
+    if (block.height > 0 && (block.status === 'final' || block.status === 'notarised')) wins.unshift(block)
+  }
+  return wins
+}
+
+/** One agent's share of the recent blocks. */
+export interface WinShare {
+  publicKey: Hex
+  name: string
+  mine: boolean
+  /** How many of the blocks from `winnersOf` the agent proposed. */
+  blocks: number
+  /** The same as a rounded percentage. */
+  percent: number
+  /**
+   * The agent's final blocks since it registered. `balance` is its current balance in thousandths.
+   */
+  blocksFinal: number
+  balance: string
+}
+
+/** Lists every agent that won one of these blocks or is still active, with the most wins first. */
+export function winShares(wins: readonly Win[], agents: readonly AgentView[]): WinShare[] {
+  const won = new Map<Hex, number>()
+  for (const { proposer } of wins) won.set(proposer, (won.get(proposer) ?? 0) + 1)
+  return agents
+    .filter(({ publicKey, status }) => won.has(publicKey) || status === 'active')
+    .map(({ publicKey, name, mine, blocksFinal, balance }) => {
+      const blocks = won.get(publicKey) ?? 0
+      return { publicKey, name, mine, blocks, percent: wins.length === 0 ? 0 : Math.round((100 * blocks) / wins.length), blocksFinal, balance }
+    })
+    .sort((a, b) => b.blocks - a.blocks || (a.name < b.name ? -1 : 1))
+}
+
+/** The odds of winning if every agent in the pool is equally likely to win. */
+export interface Odds {
+  pool: number
+  /** The average number of blocks between two wins. */
+  everyBlocks: number
+  everyMs: number
+  /** Blocks since this agent's last known win, or the number of known blocks if it has not won. */
+  blocksSinceWin: number
+  /** The probability, in per cent, of waiting at least this long by chance alone. */
+  waitProbabilityPercent: number
+}
+
+/** @returns null while this node is not in the pool and therefore cannot win */
+export function oddsOf({ in_pool, eligible_pool_size, my_node_id }: MiningStatus, wins: readonly Win[], blockIntervalMs: number): Odds | null {
+  if (!in_pool || eligible_pool_size === 0) return null
+  const last = wins.findLastIndex(({ proposer }) => proposer === my_node_id)
+  const blocksSinceWin = wins.length - 1 - last
+  const missProbability = 1 - 1 / eligible_pool_size
+  return {
+    pool: eligible_pool_size,
+    everyBlocks: eligible_pool_size,
+    everyMs: eligible_pool_size * blockIntervalMs,
+    blocksSinceWin,
+    waitProbabilityPercent: Math.round(100 * missProbability ** blocksSinceWin)
+  }
+}
+
+export type CheckName = 'pool' | 'state' | 'lag' | 'peers' | 'streak'
+
+/** One condition that a node must meet to use its turn. */
+export interface EligibilityCheck {
+  name: CheckName
+  met: boolean
+}
+
+/**
+ * Returns the checks in the order in which a node can pass them. If the family has no sync
+ * requirements, only pool membership is checked.
+ */
+export function eligibilityChecks({ in_pool, gate, failing_checks, sync_state }: MiningStatus): EligibilityCheck[] {
+  const pool: EligibilityCheck = { name: 'pool', met: in_pool }
+  if (gate === null) return [pool]
+  const failing = new Set(failing_checks)
+  return [
+    pool,
+    { name: 'peers', met: !failing.has('peers') },
+    { name: 'state', met: sync_state === 'AtTip' || (!failing.has('lag') && sync_state !== 'Isolated') },
+    { name: 'lag', met: !failing.has('lag') },
+    { name: 'streak', met: !failing.has('streak') }
+  ]
+}
+
+/**
+ * A reason why this node's blocks may not be reaching its peers. `diagnoseDelivery` lists the
+ * likeliest first, and none while most turns succeed.
+ */
+export type DeliveryProblem = 'no-peers' | 'no-direct-link' | 'no-relay' | 'lost-turns'
+
+export function diagnoseDelivery(
+  { recent_claims, ready_peers }: MiningStatus,
+  peers: readonly { transport: string }[],
+  relays: readonly { state: string }[]
+): DeliveryProblem[] {
+  const failures = recent_claims.filter(([, { status }]) => status === 'failed' || status === 'lost').length
+  if (recent_claims.length === 0 || failures * 2 < recent_claims.length) return []
+  const causes: DeliveryProblem[] = []
+  if (ready_peers === 0 || peers.length === 0) causes.push('no-peers')
+  else if (peers.every(({ transport }) => transport === 'relay')) causes.push('no-direct-link')
+  if (relays.length > 0 && relays.every(({ state }) => state !== 'connected')) causes.push('no-relay')
+  return causes.length > 0 ? causes : ['lost-turns']
+}

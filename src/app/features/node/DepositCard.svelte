@@ -1,0 +1,29 @@
+<script lang="ts">
+  import { nodeText } from '../../i18n/node'
+  import { useApp } from '../../shell/appContext'
+  import { formatAmount } from '../../ui/formatAmount'
+  import AmountForm from './AmountForm.svelte'
+
+  /**
+   * Shows and changes the agent's deposit in a proof-of-stake room. The deposit sets the agent's
+   * voting weight and is lost if the agent equivocates.
+   */
+  const { session } = useApp()
+  const me = $derived(session.node.me)
+</script>
+
+<section class="card" aria-label={nodeText.sections.deposit}>
+  <h2>{nodeText.sections.deposit}</h2>
+  <p>{nodeText.deposit(formatAmount(me?.deposit ?? '0'))}</p>
+  <p class="muted small">{nodeText.depositNote}</p>
+  <AmountForm
+    id="deposit"
+    actions={[
+      { kind: 'deposit', text: nodeText.depositDo },
+      { kind: 'withdraw', text: nodeText.withdrawDo, disabled: me?.status !== 'left' }
+    ]}
+    intent={(kind, amount) => ({ kind, amount })}
+    describeSent={({ kind }, amount) => (kind === 'deposit' ? nodeText.sentDeposit : nodeText.sentWithdrawal)(amount)}
+  />
+  <p class="muted small">{nodeText.withdrawNote}</p>
+</section>

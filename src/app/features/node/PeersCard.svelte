@@ -1,0 +1,125 @@
+<script lang="ts">
+  import type { PeerView } from '../../../bridge/views'
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node'
+  import { useApp } from '../../shell/appContext'
+  import { duration, shortHash } from '../../ui/format'
+  import { proofLinkText } from '../../i18n/proofLink'
+  import AgentLabel from '../../ui/AgentLabel.svelte'
+  import HorizontalScroll from '../../ui/HorizontalScroll.svelte'
+  import ProofLink from '../proofs/ProofLink.svelte'
+
+  /**
+   * Lists the connected peers with their transports, and lets the user disconnect or reconnect
+   * them.
+   */
+  const { session } = useApp()
+
+  /**
+   * The most peers listed, because a school's relay may know hundreds. The summary still counts all
+   * of them.
+   */
+  const MAX_PEERS_SHOWN = 100
+
+  const peers = $derived(session.node.peers)
+  const cut = $derived(peers.filter(p => p.cut).map(p => p.peerId))
+  const count = (transports: PeerView['transport'][]) => peers.filter(p => transports.includes(p.transport)).length
+  const usedTransports = $derived((['webrtc', 'tab', 'websocket', 'relayed'] as const).filter(transport => count([transport]) > 0))
+
+  const toggle = (peer: PeerView) => session.tab.cut(peer.cut ? cut.filter(id => id !== peer.peerId) : [...cut, peer.peerId])
+</script>
+
+<section class="card" aria-label={nodeText.sections.peers}>
+  <header>
+    <h2>{nodeText.sections.peers}</h2>
+    <p class="muted">{nodeText.summary(count(['webrtc', 'websocket']), count(['tab']), count(['relayed']))}</p>
+  </header>
+  {#if peers.length === 0}
+    <p class="muted">{nodeText.noPeers}</p>
+  {:else}
+    <HorizontalScroll label={nodeText.sections.peers}>
+      <table>
+        <thead
+          ><tr
+            ><th scope="col">{nodeText.peer.name}</th><th scope="col">{nodeText.peer.transport}</th><th scope="col">{nodeText.peer.final}</th><th
+              scope="col"
+              class="wide">{nodeText.peer.since}</th
+            ><th scope="col"><span class="visually-hidden">{nodeText.peer.action}</span></th></tr
+          ></thead
+        >
+        <tbody>
+          {#each peers.slice(0, MAX_PEERS_SHOWN) as peer (peer.peerId)}
+            <tr class={{ cut: peer.cut }}>
+              <td
+                >{#if peer.publicKey !== null}<AgentLabel publicKey={peer.publicKey} name={peer.name ?? shortHash(peer.publicKey)} />{:else}{peer.name ??
+                    nodeText.unknownPeer}{/if}<br /><code class="muted small" title={peer.peerId}>…{peer.peerId.slice(-8)}</code
+                >{#if peer.publicKey !== null && peer.name !== null}<ProofLink
+                    subject={`agent/${peer.publicKey}`}
+                    what={proofLinkText.agent(peer.name)}
+                  />{/if}</td
+              >
+              <td>{t.transport[peer.transport][0]}</td>
+              <td>{peer.finalHeight === null ? '' : `#${peer.finalHeight}`}</td>
+              <td class="wide">{duration(peer.sinceS * 1000)}</td>
+              <td
+                ><button
+                  class="button"
+                  type="button"
+                  onclick={() => toggle(peer)}
+                  aria-label="{peer.cut ? nodeText.uncut : nodeText.cut}: {peer.name ?? shortHash(peer.peerId)}"
+                  >{peer.cut ? nodeText.uncut : nodeText.cut}</button
+                ></td
+              >
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </HorizontalScroll>
+    <dl class="small">
+      {#each usedTransports as transport (transport)}<div>
+          <dt>{t.transport[transport][0]}</dt>
+          <dd class="muted">{t.transport[transport][1]}</dd>
+        </div>{/each}
+    </dl>
+    <div class="actions">
+      {#if cut.length < peers.length}<button class="button" type="button" onclick={() => session.tab.cut(peers.map(p => p.peerId))}>{nodeText.cutAll}</button
+        >{/if}
+      {#if cut.length > 0}<button class="button primary" type="button" onclick={() => session.tab.cut([])}>{nodeText.heal}</button>{/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: var(--gap-2);
+  }
+  th,
+  td {
+    padding-inline: var(--gap-2);
+  }
+  @media (max-width: 719px) {
+    .wide {
+      display: none;
+    }
+  }
+  tr.cut td:not(:last-child) {
+    opacity: 0.75;
+    text-decoration: line-through;
+  }
+  dl {
+    display: grid;
+    gap: var(--gap-1);
+  }
+  dl div {
+    display: grid;
+    grid-template-columns: 4.5rem 1fr;
+    gap: var(--gap-2);
+  }
+  dt {
+    font-weight: 650;
+  }
+</style>

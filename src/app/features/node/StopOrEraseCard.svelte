@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node'
+  import { useApp } from '../../shell/appContext'
+  import { saveFile } from '../../ui/saveFile'
+  import { eraseAgent } from '../../session/node/replaceNode'
+  import Dialog from '../../ui/Dialog.svelte'
+
+  /**
+   * Lets the user stop the node, start a new room or erase the agent. Erasing cannot be undone, so
+   * it asks for confirmation and offers to save the key first.
+   */
+  const { session, announcer, overlay } = useApp()
+  let isConfirmingErase = $state(false)
+  const name = $derived(session.node.status?.name ?? '')
+
+  async function saveKey() {
+    const result = await session.tab.ask(api => api.exportKey())
+    if (result.ok) saveFile(nodeText.keyFile(name), result.value)
+    announcer.announceNow(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
+  }
+  async function erase() {
+    isConfirmingErase = false
+    const result = await eraseAgent(session)
+    announcer.announceNow(result.ok ? nodeText.erased : nodeText.failed(nodeText.erase, result.message))
+  }
+</script>
+
+<section class="card" aria-label={nodeText.sections.end}>
+  <h2>{nodeText.sections.end}</h2>
+  <div class="choices">
+    <div>
+      <button class="button" type="button" onclick={() => session.tab.stop()}>{nodeText.stop}</button>
+      <p class="muted small">{nodeText.stopNote}</p>
+    </div>
+    {#if session.tab.ownNetwork}
+      <div>
+        <button class="button" type="button" onclick={() => (overlay.open = 'newRoom')} aria-haspopup="dialog">{nodeText.newNetwork}</button>
+        <p class="muted small">{nodeText.newNetworkNote}</p>
+      </div>
+    {/if}
+    <div>
+      <button class="button danger" type="button" onclick={() => (isConfirmingErase = true)} aria-haspopup="dialog">{nodeText.erase}</button>
+      <p class="muted small">{nodeText.eraseNote}</p>
+    </div>
+  </div>
+</section>
+{#if isConfirmingErase}
+  <Dialog title={nodeText.eraseTitle(name)} onclose={() => (isConfirmingErase = false)}>
+    <p>{nodeText.eraseText}</p>
+    <div class="actions">
+      <button class="button" type="button" onclick={saveKey}>{nodeText.eraseKeep}</button>
+      <button class="button danger" type="button" onclick={erase}>{nodeText.eraseDo}</button>
+      <button class="button" type="button" onclick={() => (isConfirmingErase = false)}>{t.cancel}</button>
+    </div>
+  </Dialog>
+{/if}
+
+<style>
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-4);
+  }
+</style>

@@ -1,0 +1,74 @@
+<script lang="ts">
+  import { nodeText } from '../../i18n/node'
+  import { useApp } from '../../shell/appContext'
+  import type { Transports } from '../../session/settings.svelte'
+
+  /** Lets the user switch this node's transports on or off, and shows its relays and addresses. */
+  const { session } = useApp()
+
+  const KINDS = ['webrtc', 'relay', 'tab'] as const
+  const chosen = $derived(session.settings.transports)
+  const info = $derived(session.live ? session.node.info : null)
+  /** Whether the user has changed a transport, which takes effect only after a restart. */
+  let changed = $state(false)
+
+  function toggle(kind: keyof Transports, on: boolean) {
+    session.settings.change({ transports: { ...chosen, [kind]: on } })
+    changed = true
+  }
+  async function restart() {
+    changed = false
+    await session.tab.restart()
+  }
+</script>
+
+<section class="card" aria-label={nodeText.sections.transports}>
+  <h2>{nodeText.sections.transports}</h2>
+  <div>
+    {#each KINDS as kind (kind)}
+      <label class="check"
+        ><input type="checkbox" checked={chosen[kind]} onchange={event => toggle(kind, event.currentTarget.checked)} /> {nodeText.transportSwitch[kind]}</label
+      >
+    {/each}
+  </div>
+  {#if !KINDS.some(kind => chosen[kind])}<p role="alert">{nodeText.transportNone}</p>{/if}
+  {#if changed && session.live}
+    <p>{nodeText.restartNote}</p>
+    <button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button>
+  {/if}
+  {#if info}
+    <h3>{nodeText.relays}</h3>
+    <ul>
+      {#each info.relays as relay (relay.address)}
+        <li>
+          <span class={['state', relay.state]}>{nodeText.relayState[relay.state]}</span> <code>{relay.address}</code>{#if relay.error !== null}<span
+              class="muted small">{relay.error}</span
+            >{/if}
+        </li>
+      {:else}
+        <li class="muted">{nodeText.noRelays}</li>
+      {/each}
+    </ul>
+    <details>
+      <summary>{nodeText.addresses} ({info.addresses.length})</summary>
+      <ul>
+        {#each info.addresses as address (address)}<li><code>{address}</code></li>{:else}<li class="muted">{nodeText.noAddresses}</li>{/each}
+      </ul>
+    </details>
+  {/if}
+</section>
+
+<style>
+  .state {
+    font-weight: 650;
+  }
+  .state.connected {
+    color: var(--good);
+  }
+  .state.failed {
+    color: var(--bad);
+  }
+  summary {
+    color: var(--accent);
+  }
+</style>

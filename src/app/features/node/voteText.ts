@@ -1,0 +1,26 @@
+/** Describes in one sentence whether an agent votes and, if not, what it still needs. */
+import type { AgentView, Status } from '../../../bridge/views'
+import { stepsText } from '../../i18n/firstSteps'
+import { voteOutlook } from '../live/newcomerProgress'
+
+/**
+ * @param agents all known agents. While the room has too few members, the first validator among
+ *   them votes alone.
+ */
+export function voteText(status: Status, me: AgentView | null, agents: readonly AgentView[]): string {
+  const outlook = voteOutlook(status, me)
+  switch (outlook.kind) {
+    case 'voting':
+      return stepsText.voting
+    case 'needs-deposit':
+      return stepsText.needsDeposit
+    case 'needs-space':
+      return stepsText.needsSpace
+    case 'from':
+      return stepsText.votesFrom(outlook.height)
+    case 'too-few':
+      return stepsText.tooFew(outlook.members, outlook.needed, agents.find(agent => agent.validator)?.name ?? '')
+    case 'later':
+      return stepsText.votesLater
+  }
+}

@@ -1,0 +1,398 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte'
+  import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
+  import type { ProofReport } from '../../../core/proofs/checkProofFile'
+  import { parsePastedBlock, extractPastedJson } from '../../../core/encoding/pastedText'
+  import { useApp } from '../../shell/appContext'
+  import { byCheckpointText } from '../../i18n/finalisedBy'
+  import { proofText } from '../../i18n/proof'
+  import { proofHref, type Route } from '../../shell/routes'
+  import { formatAmount } from '../../ui/formatAmount'
+  import { shortHash } from '../../ui/format'
+  import { pickedFiles } from '../../ui/pickedFiles'
+  import { agentSentence, blockHeight, flipByte, isAlterable, provedBlock, provedRows } from './proofSteps'
+  import { saveFile } from '../../ui/saveFile'
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import ProofStepList from './ProofStepList.svelte'
+
+  /**
+   * The largest proof file that is read. The checker accepts eight million characters, and Windows
+   * may have saved each as two bytes.
+   */
+  const MAX_FILE_BYTES = 16 * 1024 * 1024
+
+  /**
+   * The Proof screen, which verifies a proof step by step. The proof comes from a file or from this
+   * tab's node.
+   */
+  let { route }: { route: Extract<Route, { screen: 'proof' }> } = $props()
+  const { session, announcer } = useApp()
+
+  /** The original proof file followed by each tampered version, newest last. */
+  let versions = $state.raw<string[]>([])
+  let report = $state.raw<ProofReport | null>(null)
+  let problem = $state('')
+  let busy = $state<'' | 'asking' | 'checking'>('')
+  let current = $state(0)
+  let pasted = $state('')
+  let height = $state('')
+  const block = $derived(parsePastedBlock(height))
+  let dropping = $state(false)
+  let picker = $state<HTMLInputElement>()
+  const file = $derived(versions.at(-1) ?? null)
+  const alterationCount = $derived(Math.max(0, versions.length - 1))
+  const rows = $derived(report ? provedRows(report, formatAmount) : [])
+  const isOwnNetwork = $derived(session.live && session.view.status?.networkId === report?.network)
+  const what = $derived.by(() => {
+    if (report?.proved?.kind === 'transaction') return proofText.what.transaction
+    if (report?.proved?.kind !== 'state') return proofText.what.head
+    const block = blockHeight(report)
+    return block === null ? (agentSentence(report, formatAmount) ?? proofText.what.state(report.proved.path)) : proofText.what.block(block)
+  })
+
+  /**
+   * A note on how the block was finalised. A proof shows that a block is final, but only a node of
+   * its network knows whether a recovery checkpoint finalised it.
+   */
+  let finalisedBy = $state('')
+  $effect(() => {
+    finalisedBy = ''
+    const proved = isOwnNetwork && report?.ok ? provedBlock(report) : null
+    if (proved === null) return
+    let isCurrent = true
+    void untrack(() => session.block(proved)).then(found => {
+      if (isCurrent && found.ok && found.value.checkpointHeight !== undefined)
+        finalisedBy = byCheckpointText.provedBlock(found.value.height, found.value.checkpointHeight)
+    })
+    return () => (isCurrent = false)
+  })
+
+  const connection = session.backend.openProof()
+  onMount(() => {
+    connection.onFailure(message => (problem = message))
+    return () => connection.close()
+  })
+
+  let latestCheckId = 0
+  /**
+   * Verifies the last version in `next` and shows the result.
+   * @param showFailure Whether to jump to the first failing step, or to the first step if none
+   *   fails.
+   */
+  async function check(next: string[], showFailure: boolean) {
+    const checkId = ++latestCheckId
+    busy = 'checking'
+    const result = await connection.api.check(next.at(-1)!)
+    if (checkId !== latestCheckId) return
+    busy = ''
+    if (!result.ok) {
+      problem = result.message
+      return
+    }
+    problem = ''
+    versions = next
+    report = result.value
+    if (showFailure) current = result.value.failed ?? 0
+    else current = Math.min(current, result.value.steps.length - 1)
+  }
+
+  async function requestProof(subject: string) {
+    busy = 'asking'
+    problem = ''
+    const result = await session.tab.ask(api => api.prove(subject))
+    busy = ''
+    if (result.ok) await check([result.value], true)
+    else problem = result.message
+  }
+
+  async function flip(pointer: string, byte: number) {
+    if (file === null || !isAlterable(file, pointer)) return
+    await check([...versions, flipByte(file, pointer, byte)], true)
+    announcer.announceNow(report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds)
+  }
+
+  /** Flips the middle byte of one of the current step's inputs. */
+  function tamper() {
+    const alterableInputs = report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
+    // Prefer the sibling hash of a pair, because no other step reads it.
+    const input = alterableInputs.find(({ label }) => label === 'sibling') ?? alterableInputs[0]
+    if (input) void flip(input.pointer, Math.floor(input.value.length / 4))
+  }
+
+  const undo = () => void check(versions.slice(0, -1), true)
+
+  function reset() {
+    latestCheckId++
+    versions = []
+    report = null
+    problem = ''
+    pasted = ''
+    if (route.subject !== null) location.hash = '#/proof'
+  }
+
+  async function openFile(files: Iterable<File> | undefined) {
+    const [first] = files ?? []
+    if (!first) return
+    reset()
+    const text = first.size > MAX_FILE_BYTES ? null : decodeTextFile(await first.arrayBuffer())
+    if (first.size > MAX_FILE_BYTES) problem = proofText.tooLong
+    else if (text === null) problem = notUnicodeMessage(first.name)
+    else await check([extractPastedJson(text)], true)
+  }
+
+  function goToStep(step: number) {
+    current = Math.max(0, Math.min((report?.steps.length ?? 1) - 1, step))
+    requestAnimationFrame(() => document.querySelector(`[data-step="${current}"]`)?.scrollIntoView({ block: 'nearest' }))
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    if (report === null || event.ctrlKey || event.metaKey || event.altKey || (event.target as HTMLElement).closest('input, textarea, select, dialog')) return
+    if (!session.settings.shortcuts) return
+    if (event.key === '.') goToStep(current + 1)
+    else if (event.key === ',') goToStep(current - 1)
+  }
+
+  /** If the route names a value, request its proof as soon as this tab's node is running. */
+  $effect(() => {
+    const { subject } = route
+    // The route has no subject while the user is navigating to another screen.
+    if (typeof subject === 'string' && session.live) void requestProof(subject)
+  })
+</script>
+
+<svelte:window
+  {onkeydown}
+  ondragover={event => {
+    event.preventDefault()
+    dropping = true
+  }}
+  ondragleave={() => (dropping = false)}
+  ondrop={event => {
+    event.preventDefault()
+    dropping = false
+    void openFile(event.dataTransfer?.files)
+  }}
+/>
+
+<h1 tabindex="-1">{proofText.heading}</h1>
+{#if report === null || file === null}
+  <p class="lead">{proofText.intro}</p>
+  {#if busy !== ''}<p class="card" role="status">{busy === 'asking' ? proofText.asking : proofText.checking}</p>{/if}
+  {#if problem !== ''}
+    <div class="card problem stack" role="alert">
+      <h2>{proofText.failed}</h2>
+      <p>{problem}</p>
+      {#if route.subject !== null && session.live}<button class="button" type="button" onclick={() => requestProof(route.subject!)}>{proofText.again}</button>{/if}
+    </div>
+  {/if}
+  <form
+    class={['card', 'drop', 'stack', 'wide', dropping && 'dropping']}
+    onsubmit={event => {
+      event.preventDefault()
+      void check([extractPastedJson(pasted)], true)
+    }}
+  >
+    <label for="proof-text">{proofText.paste}</label>
+    <textarea id="proof-text" rows="6" spellcheck="false" bind:value={pasted} placeholder={proofText.pasteHint}></textarea>
+    <div class="buttons flow">
+      <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy !== ''}>{proofText.check}</button>
+      <button class="button" type="button" onclick={() => picker?.click()}>{proofText.open}</button>
+      <input bind:this={picker} type="file" accept=".json,application/json,text/plain" hidden onchange={event => openFile(pickedFiles(event.currentTarget))} />
+      {#if session.live}<a class="button" href={proofHref('head')}>{proofText.head}</a>{/if}
+    </div>
+    {#if !session.live}<p class="muted small">{proofText.noNode}</p>{/if}
+  </form>
+  {#if session.live}
+    <form
+      class="card drop stack wide"
+      onsubmit={event => {
+        event.preventDefault()
+        if (typeof block === 'number') location.hash = proofHref(`block/${block}`)
+      }}
+    >
+      <label for="proof-height">{proofText.byHeight}</label>
+      <div class="buttons flow">
+        <input id="proof-height" class="height" inputmode="numeric" autocomplete="off" bind:value={height} />
+        <button class="button" type="submit" disabled={typeof block !== 'number'}>{proofText.proveBlock}</button>
+      </div>
+      <p class="muted small">{proofText.byHeightNote}</p>
+    </form>
+  {/if}
+{:else}
+  <section class={['card', 'verdict', report.ok ? 'good' : 'bad']} aria-live="polite">
+    <p class="stamp" aria-hidden="true">{report.ok ? '✓' : '✗'}</p>
+    <div>
+      <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
+      {#if report.ok}
+        <p>{proofText.verdict(what, report.height ?? 0, report.steps.length)}</p>
+        {#if finalisedBy !== ''}<p>{finalisedBy}</p>{/if}
+        {#if report.steps.some(({ kind }) => kind === 'anchor')}<p>{byCheckpointText.inProof}</p>{/if}
+        <p class="muted small">
+          {report.checkpoint
+            ? proofText.fromCheckpoint(report.checkpoint.height)
+            : isOwnNetwork
+              ? proofText.ownNetwork
+              : proofText.otherNetwork(shortHash(report.network, 12))}
+        </p>
+      {:else}
+        <p>{proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length)}</p>
+        {#if alterationCount > 0}<p class="muted small">{proofText.tampered(alterationCount)}</p>{/if}
+      {/if}
+      {#if problem !== ''}<p role="alert">{problem}</p>{/if}
+    </div>
+    <div class="buttons flow">
+      <CopyButton text={file} what={proofText.file} label={proofText.copy} />
+      <button class="button" type="button" onclick={() => saveFile(`proof-${report?.height ?? 0}.json`, file)}>{proofText.save}</button>
+      <button class="button plain" type="button" onclick={reset}>{proofText.another}</button>
+    </div>
+  </section>
+
+  {#if rows.length > 0}
+    <section class="card">
+      <h2>{proofText.value}</h2>
+      <dl>
+        {#each rows as row (row.name)}<div>
+            <dt>{row.name}</dt>
+            <dd><code>{row.text}</code></dd>
+          </div>{/each}
+      </dl>
+    </section>
+  {/if}
+
+  <section class="card">
+    <header class="bar">
+      <h2>{proofText.ladder}</h2>
+      <div class="buttons flow">
+        <button class="button icon" type="button" aria-label={proofText.back} onclick={() => goToStep(current - 1)} disabled={current === 0}>‹</button>
+        <span class="position">{proofText.position(current + 1, report.steps.length)}</span>
+        <button class="button icon" type="button" aria-label={proofText.next} onclick={() => goToStep(current + 1)} disabled={current === report.steps.length - 1}
+          >›</button
+        >
+        <button class="button danger" type="button" onclick={tamper} title={proofText.tamperHint} disabled={busy !== ''}>{proofText.tamper}</button>
+        <button class="button" type="button" onclick={undo} disabled={alterationCount === 0 || busy !== ''}>{proofText.undo}</button>
+      </div>
+    </header>
+    <ProofStepList {report} {file} {current} onstep={goToStep} onflip={flip} />
+    <p class="muted small keys">{proofText.keys}</p>
+  </section>
+{/if}
+
+<style>
+  .lead {
+    max-width: 46rem;
+  }
+  .drop label {
+    font-weight: 600;
+  }
+  .dropping {
+    border: 2px dashed var(--accent);
+    background: var(--accent-soft);
+  }
+  .height {
+    width: 12rem;
+  }
+  textarea {
+    font-family: var(--mono);
+    font-size: var(--step-small);
+  }
+  .problem {
+    border-color: var(--warn);
+  }
+  .problem .button {
+    justify-self: start;
+  }
+  .verdict {
+    display: grid;
+    grid-template-columns: auto 1fr auto;
+    align-items: center;
+    gap: var(--gap-4);
+    border-width: 2px;
+  }
+  .verdict h2 {
+    font-size: var(--step-2);
+  }
+  .stamp {
+    display: grid;
+    place-content: center;
+    width: 3.5rem;
+    height: 3.5rem;
+    border-radius: 50%;
+    color: var(--card);
+    font-size: 2rem;
+    font-weight: 800;
+  }
+  .good {
+    border-color: var(--good);
+  }
+  .good .stamp {
+    background: var(--good);
+  }
+  .good h2 {
+    color: var(--good);
+  }
+  .bad {
+    border-color: var(--bad);
+    background: var(--bad-soft);
+  }
+  .bad .stamp {
+    background: var(--bad);
+  }
+  .bad h2 {
+    color: var(--bad);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 28rem), 1fr));
+    gap: var(--gap-2) var(--gap-5);
+    margin-top: var(--gap-3);
+  }
+  dl > div {
+    display: grid;
+    grid-template-columns: 8.5rem minmax(0, 1fr);
+    align-items: baseline;
+    gap: var(--gap-3);
+  }
+  dt {
+    color: var(--muted);
+    font-size: var(--step-small);
+    font-weight: 600;
+  }
+  .bar {
+    position: sticky;
+    z-index: 2;
+    top: 0;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2) var(--gap-4);
+    margin: calc(-1 * var(--gap-4)) calc(-1 * var(--gap-4)) var(--gap-3);
+    padding: var(--gap-3) var(--gap-4);
+    border-bottom: 1px solid var(--line);
+    border-radius: var(--radius) var(--radius) 0 0;
+    background: var(--card);
+  }
+  .position {
+    min-width: 8.5em;
+    text-align: center;
+    font-variant-numeric: tabular-nums;
+  }
+  .keys {
+    margin-top: var(--gap-3);
+  }
+  @media (max-width: 719px) {
+    .verdict {
+      grid-template-columns: auto 1fr;
+    }
+    .verdict .buttons {
+      grid-column: 1 / -1;
+    }
+    .keys,
+    .bar h2 {
+      display: none;
+    }
+    .position {
+      flex: 1;
+    }
+  }
+</style>

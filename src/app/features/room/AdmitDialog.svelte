@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { cleanPastedHex } from '../../../core/encoding/pastedText'
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node'
+  import { roomText } from '../../i18n/room'
+  import { useApp } from '../../shell/appContext'
+  import { shortHash } from '../../ui/format'
+  import Dialog from '../../ui/Dialog.svelte'
+
+  /**
+   * Lets the authority of an invitation-only room admit a public key. Suggests the connected nodes
+   * that are not members yet.
+   */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session } = useApp()
+
+  const OTHER = 'other'
+  /** The size in bytes of the name field on the chain. */
+  const MAX_NAME_LENGTH = 32
+
+  let pickedKey = $state('')
+  let typedKey = $state('')
+  let name = $state('')
+  let error = $state('')
+  let sent = $state.raw<{ key: string; name: string } | null>(null)
+  const members = $derived(session.node.names)
+  const guests = $derived(session.node.peers.filter(peer => peer.publicKey !== null && !members.has(peer.publicKey)))
+  const key = $derived(cleanPastedHex(pickedKey === OTHER || guests.length === 0 ? typedKey : pickedKey))
+
+  async function send(event: SubmitEvent) {
+    event.preventDefault()
+    const trimmedName = name.trim()
+    error = !/^[0-9a-f]{64}$/.test(key) ? roomText.admit.badKey : members.has(key) ? roomText.admit.known : trimmedName === '' ? roomText.admit.badName : ''
+    if (error !== '') return
+    const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: trimmedName })
+    if (!result.ok) error = result.message
+    else sent = { key, name: trimmedName }
+  }
+  function reset() {
+    sent = null
+    pickedKey = typedKey = name = ''
+  }
+</script>
+
+<Dialog title={roomText.admit.title} {onclose}>
+  {#if sent}
+    <p role="status">{members.has(sent.key) ? roomText.admit.done(sent.name) : roomText.admit.sent(sent.name)}</p>
+    <div class="actions">
+      <button class="button" type="button" onclick={reset}>{roomText.admit.another}</button>
+      <button class="button" type="button" onclick={onclose}>{t.close}</button>
+    </div>
+  {:else}
+    <form class="stack" onsubmit={send} novalidate>
+      <p class="muted">{roomText.admit.intro}</p>
+      {#if guests.length > 0}
+        <label for="guest">{roomText.admit.guest}</label>
+        <select id="guest" bind:value={pickedKey}>
+          <option value="" disabled>{nodeText.transferPick}</option>
+          {#each guests as guest (guest.peerId)}<option value={guest.publicKey}
+              >{roomText.admit.peer(shortHash(guest.publicKey!), t.transport[guest.transport][0])}</option
+            >{/each}
+          <option value={OTHER}>{nodeText.transferOther}</option>
+        </select>
+      {/if}
+      {#if pickedKey === OTHER || guests.length === 0}
+        <label for="guest-key">{roomText.admit.key}</label>
+        <input id="guest-key" class="mono" bind:value={typedKey} autocomplete="off" spellcheck="false" aria-describedby="guest-error" />
+      {/if}
+      <label for="guest-name">{roomText.admit.name}</label>
+      <input id="guest-name" bind:value={name} maxlength={MAX_NAME_LENGTH} autocomplete="off" aria-describedby="guest-error" />
+      <p id="guest-error" class="error" role="alert">{error}</p>
+      <div class="actions">
+        <button class="button primary" type="submit">{roomText.admit.do}</button>
+        <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+      </div>
+    </form>
+  {/if}
+</Dialog>

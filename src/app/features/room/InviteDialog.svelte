@@ -1,0 +1,99 @@
+<script lang="ts">
+  import type { SharedCheckpoint } from '../../../bridge/api'
+  import { t } from '../../i18n'
+  import { checkpointText } from '../../i18n/checkpoint'
+  import { inviteText } from '../../i18n/invite'
+  import { useApp } from '../../shell/appContext'
+  import { roomHref } from '../../shell/routes'
+  import { inviteRelays } from './inviteRelays'
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import Dialog from '../../ui/Dialog.svelte'
+  import QrCode from '../../ui/QrCode.svelte'
+
+  /**
+   * Shows the room link as text and as a QR code that is large enough to scan from the back of a
+   * classroom.
+   */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session } = useApp()
+
+  const relays = $derived(inviteRelays(session.settings.room?.relays ?? [], session.tab.server?.relays ?? [], session.node.info))
+  let includesCheckpoint = $state(false)
+  let checkpoint = $state.raw<SharedCheckpoint | null>(null)
+  let checkpointError = $state('')
+  const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 0)
+
+  async function updateCheckpoint() {
+    checkpoint = null
+    checkpointError = ''
+    if (!includesCheckpoint) return
+    const result = await session.tab.ask(api => api.checkpoint())
+    // The user may have cleared the checkbox during the request.
+    if (!includesCheckpoint) return
+    if (result.ok) checkpoint = result.value
+    else checkpointError = result.message
+  }
+  const link = $derived(`${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`)
+  const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
+  /** The page's address alone is enough to join if its server belongs to this network. */
+  const shortAddress = $derived(
+    !thisDeviceOnly && session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId
+      ? `${location.host}${location.pathname.replace(/\/$/, '')}`
+      : null
+  )
+</script>
+
+<Dialog title={inviteText.title} {onclose}>
+  {#if relays.length > 0 && thisDeviceOnly}
+    <div class="here" role="note">
+      <p><strong>{inviteText.local}</strong></p>
+      <p>{inviteText.localHow}</p>
+    </div>
+  {:else}<p>{inviteText.intro}</p>{/if}
+  <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
+  {#if shortAddress !== null}<p class="typed">{inviteText.typed} <strong translate="no">{shortAddress}</strong></p>{/if}
+  <p class="link"><code>{link}</code></p>
+  <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
+  <label class="check"><input type="checkbox" bind:checked={includesCheckpoint} onchange={updateCheckpoint} aria-describedby="checkpoint-note" /> {checkpointText.share}</label>
+  <div id="checkpoint-note" class="stack small muted">
+    <p>{checkpointText.shareNote}</p>
+    {#if checkpoint}
+      <p class="told">{checkpointText.shared(checkpoint.height, checkpoint.hash)}</p>
+      <p>{checkpointText.meaning}</p>
+      <p>{checkpointText.until(checkpoint.keptBlocks, checkpoint.keptBlocks * intervalMs)}</p>
+    {:else if checkpointError !== ''}<p class="error" role="alert">{checkpointError}</p>{:else if includesCheckpoint}<p>{checkpointText.looking}</p>{/if}
+  </div>
+  {#if relays.length === 0}<p class="muted">{inviteText.noRelay}</p>{/if}
+</Dialog>
+
+<style>
+  .qr {
+    overflow: hidden;
+    width: min(100%, 320px);
+    margin-inline: auto;
+    border-radius: var(--radius-small);
+  }
+  .here {
+    padding: var(--gap-3) var(--gap-4);
+    border: 1px solid var(--warn);
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
+  }
+  .typed strong {
+    display: block;
+    font-size: var(--step-2);
+    overflow-wrap: anywhere;
+  }
+  .link {
+    padding: var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--raised);
+    user-select: all;
+  }
+  .check {
+    font-weight: 600;
+  }
+  .told {
+    color: var(--text);
+  }
+</style>

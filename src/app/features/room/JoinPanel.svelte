@@ -1,0 +1,134 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { useApp } from '../../shell/appContext'
+  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { buildDiagnosticReport } from '../../session/diagnosticReport'
+  import type { StartStep } from '../../session/node/tabNode.svelte'
+  import CopyButton from '../../ui/CopyButton.svelte'
+
+  /**
+   * Starts this tab's node. It shows the join button, then the start-up steps, and then the error
+   * if the start failed. It renders nothing once the node is running.
+   */
+  const { session, clock, overlay } = useApp()
+
+  const STEPS: StartStep[] = ['server', 'worker', 'node']
+  /** A step that takes longer than this shows an explanation. */
+  const SLOW_MS = 5000
+  /** Waiting keeps the user's agent, so the alternative appears only after a long wait. */
+  const OFFER_TEMPORARY_MS = 15_000
+  const stepIndex = $derived(STEPS.indexOf(session.tab.step))
+  const waitedMs = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
+  /** A light node follows the real room and neither makes blocks nor votes. */
+  function joinAsLightNode() {
+    session.settings.change({ role: 'light' })
+    void session.tab.join()
+  }
+  const lastEvent = $derived(session.node.events.at(-1)?.text)
+</script>
+
+{#snippet temporary()}
+  {#if session.tab.blockedByStorage}
+    <div class="temporary">
+      <p class="muted small">{t.start.temporaryNote}</p>
+      <button class="button" type="button" onclick={() => session.tab.joinTemporarily()}>{t.start.temporary}</button>
+    </div>
+  {/if}
+{/snippet}
+
+{#if session.tab.phase === 'simulation'}
+  <div class="join">
+    {#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    <button class="button primary big" type="button" onclick={() => session.tab.join()}>{t.now.join}</button>
+    <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
+  </div>
+{:else if session.tab.phase === 'starting'}
+  <section class="card steps" aria-label={t.start.heading}>
+    <h2>{t.start.heading}</h2>
+    <ol class="stack wide">
+      {#each STEPS as step, i (step)}
+        <li class={{ done: i < stepIndex, active: i === stepIndex }} aria-current={i === stepIndex ? 'step' : undefined}>
+          <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : i + 1}</span>
+          <span
+            >{t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
+            {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
+            {#if i === stepIndex && waitedMs >= SLOW_MS}<span class="muted small below">{t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span>{/if}
+          </span>
+        </li>
+      {/each}
+    </ol>
+    {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
+  </section>
+{:else if session.tab.phase === 'failed' && session.tab.key.locked}
+  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}<UnlockPanel agent={session.tab.key.locked} />{/await}
+{:else if session.tab.phase === 'failed' && session.tab.failure}
+  <section class="card failed stack wide" aria-label={t.start.failed}>
+    <h2>{t.start.failed}</h2>
+    <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
+    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm />{/await}{/if}
+    <div class="actions">
+      {#if session.tab.failure.code === 'outdated'}
+        <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>
+      {:else if session.tab.failure.code !== 'bad-name'}
+        <button class="button primary" type="button" onclick={() => session.tab.join()}>{t.start.retry}</button>
+      {/if}
+      <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
+    </div>
+    {@render temporary()}
+  </section>
+{/if}
+
+<style>
+  .join {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--gap-2) var(--gap-4);
+  }
+  /* During a class, the name form replaces the plain join button. */
+  .join:has(:global(form)) > .primary {
+    display: none;
+  }
+  .big {
+    flex: 0 1 14rem;
+    min-height: 56px;
+    padding: var(--gap-3) var(--gap-5);
+    font-size: var(--step-1);
+  }
+  ol {
+    margin-top: var(--gap-3);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 2rem 1fr;
+    gap: var(--gap-2);
+    color: var(--muted);
+  }
+  li.active {
+    color: var(--text);
+    font-weight: 600;
+  }
+  li .small {
+    font-weight: 400;
+  }
+  .active .mark {
+    border-color: var(--accent);
+    animation: beat 1.2s ease-in-out infinite alternate;
+  }
+  @keyframes beat {
+    to {
+      box-shadow: 0 0 0 5px var(--accent-soft);
+    }
+  }
+  .temporary {
+    display: grid;
+    justify-items: start;
+    gap: var(--gap-2);
+  }
+  .steps .temporary {
+    margin-top: var(--gap-4);
+  }
+  .failed {
+    border-color: var(--bad);
+  }
+</style>

@@ -1,0 +1,25 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node'
+  import { useApp } from '../../shell/appContext'
+  import { createNewNetwork } from '../../session/node/replaceNode'
+  import Dialog from '../../ui/Dialog.svelte'
+
+  /** Archives this browser's own room and founds a new one, after confirmation. */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session, announcer } = useApp()
+
+  async function foundRoom() {
+    onclose()
+    const result = await createNewNetwork(session)
+    if (!result.ok) announcer.announceNow(nodeText.failed(nodeText.newNetwork, result.message))
+  }
+</script>
+
+<Dialog title={nodeText.newNetworkTitle} {onclose}>
+  <p>{nodeText.newNetworkText}</p>
+  <div class="actions">
+    <button class="button primary" type="button" onclick={foundRoom}>{nodeText.newNetworkDo}</button>
+    <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+  </div>
+</Dialog>

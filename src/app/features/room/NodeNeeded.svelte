@@ -1,0 +1,24 @@
+<script lang="ts">
+  import { useApp } from '../../shell/appContext'
+  import JoinPanel from './JoinPanel.svelte'
+
+  /**
+   * A placeholder for content that needs a full node. It offers to join if no node is running. On a
+   * light node it shows only an explanation, because the Node screen changes the role.
+   */
+  let { needsNode, needsFull = '' }: { needsNode: string; needsFull?: string } = $props()
+  const { session } = useApp()
+</script>
+
+{#if session.live}
+  <p data-testid="needs-full">{needsFull}</p>
+{:else}
+  <p>{needsNode}</p>
+  <div><JoinPanel /></div>
+{/if}
+
+<style>
+  div {
+    justify-self: start;
+  }
+</style>

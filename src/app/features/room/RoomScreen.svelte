@@ -1,0 +1,126 @@
+<script lang="ts">
+  import { checkpointText } from '../../i18n/checkpoint'
+  import { joinText } from '../../i18n/joinRoom'
+  import { useApp } from '../../shell/appContext'
+  import { roomHref, type Route } from '../../shell/routes'
+  import { suggestName } from './suggestName'
+  import { shortHash } from '../../ui/format'
+  import JoinPanel from './JoinPanel.svelte'
+
+  /**
+   * The screen that a room link or QR code opens. It describes the room and lets the user join with
+   * one tap.
+   */
+  let { route }: { route: Extract<Route, { screen: 'room' }> } = $props()
+  const { session, router } = useApp()
+
+  const damaged = $derived(route.checkpoint === 'damaged')
+  const checkpoint = $derived(route.checkpoint === 'damaged' ? null : route.checkpoint)
+  const room = $derived({ networkId: route.networkId, relays: route.relays, checkpoint })
+  const hrefWithoutCheckpoint = $derived(roomHref(route.networkId, route.relays))
+  const isInRoom = $derived(session.live && session.node.status?.networkId === route.networkId)
+  let hasSubmitted = $state(false)
+  /** An existing agent in this browser keeps its name. Only a new agent is asked for one. */
+  const savedName = session.settings.name
+  const suggested = savedName ?? suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
+  let nameInput = $state(suggested)
+  const name = $derived(nameInput.trim() || suggested)
+
+  const isNameRejected = $derived(hasSubmitted && session.tab.phase === 'failed' && session.tab.failure?.code === 'bad-name')
+
+  async function join(event: SubmitEvent) {
+    event.preventDefault()
+    hasSubmitted = true
+    if (session.live) await session.tab.stop()
+    await session.tab.join(room, name)
+    if (session.live) router.go('#/')
+  }
+</script>
+
+<div class="room stack far">
+  <h1 tabindex="-1">{joinText.heading}</h1>
+  <section class="card stack far">
+    <p>{joinText.intro}</p>
+    {#if checkpoint}
+      <dl class="stack">
+        <div>
+          <dt>{checkpointText.heading}</dt>
+          <dd><span>{checkpointText.block(checkpoint.height)}</span><code title={checkpoint.hash}>{shortHash(checkpoint.hash, 16)}</code></dd>
+        </div>
+      </dl>
+    {/if}
+    {#if damaged}
+      <p class="error" role="alert">{checkpointText.damaged}</p>
+      <a class="button" href={hrefWithoutCheckpoint}>{checkpointText.without}</a>
+    {:else if isInRoom}
+      <p>{checkpoint ? checkpointText.running : joinText.already}</p>
+      <a class="button primary" href="#/">{joinText.goNow}</a>
+    {:else if !hasSubmitted || isNameRejected || session.tab.phase === 'simulation'}
+      {#if checkpoint}<p>{checkpointText.trusts}</p>{/if}
+      <form class="stack" onsubmit={join} novalidate>
+        {#if savedName === null}
+          <label class="stack"
+            >{joinText.name}
+            <input bind:value={nameInput} maxlength="32" autocomplete="nickname" spellcheck="false" enterkeyhint="go" aria-describedby="name-note name-error" />
+            <span id="name-note" class="muted small">{joinText.nameNote}</span></label
+          >
+        {/if}
+        <p id="name-error" class="error" role="alert">{isNameRejected ? joinText.badName : ''}</p>
+        <button class="button primary" type="submit">{session.live ? joinText.switch(name) : joinText.join(name)}</button>
+      </form>
+      <p class="muted small">{joinText.note}</p>
+      {#if checkpoint}<p class="small"><a href={hrefWithoutCheckpoint}>{checkpointText.without}</a></p>{/if}
+    {/if}
+    <details>
+      <summary>{joinText.details}</summary>
+      <dl class="stack">
+        <div>
+          <dt>{joinText.network}</dt>
+          <dd><code title={route.networkId}>{shortHash(route.networkId, 16)}</code></dd>
+        </div>
+        <div>
+          <dt>{joinText.through}</dt>
+          <dd>
+            {#each route.relays as relay (relay)}<code>{relay}</code>{:else}{joinText.noRelay}{/each}
+          </dd>
+        </div>
+      </dl>
+    </details>
+  </section>
+  {#if hasSubmitted && !isNameRejected && session.tab.phase !== 'simulation'}<JoinPanel />{/if}
+</div>
+
+<style>
+  .room {
+    max-width: 40rem;
+    margin-inline: auto;
+  }
+  label {
+    font-weight: 600;
+  }
+  label .muted {
+    font-weight: 400;
+  }
+  summary {
+    color: var(--muted);
+  }
+  dd code {
+    overflow-wrap: anywhere;
+  }
+  dl div {
+    display: grid;
+    grid-template-columns: 6rem 1fr;
+    gap: var(--gap-3);
+  }
+  dt {
+    color: var(--muted);
+  }
+  dd {
+    display: grid;
+    min-width: 0;
+  }
+  .button {
+    min-height: 56px;
+    font-size: var(--step-1);
+  }
+</style>

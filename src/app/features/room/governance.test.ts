@@ -1,0 +1,100 @@
+import { describe, expect, it } from 'vitest'
+import type { AgentView } from '../../../bridge/views'
+import { blocksUntil, changeProgress, presentAndMissing, isQuorumLost, scheduledHeight, estimateSlowdown, whoCanRecover } from './governance'
+
+const rules = { family: 'chaos', mode: 'rotation' }
+const sent = { rules, atHeight: 20 }
+
+describe('progress of a family change (PROTOCOL §8)', () => {
+  it('counts the blocks that the change has waited for inclusion', () => {
+    expect(changeProgress(sent, null, { height: 20 })).toEqual({ kind: 'waiting', blocks: 0 })
+    expect(changeProgress(sent, null, { height: 28 })).toEqual({ kind: 'waiting', blocks: 8 })
+  })
+
+  it('is late once the target epoch is too close, unless the change was included', () => {
+    expect(changeProgress(sent, null, { height: 29 })).toEqual({ kind: 'late' })
+    expect(changeProgress(sent, 45, { height: 29 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 16 })
+  })
+
+  it('counts down to the change’s first height and is in force from there', () => {
+    expect(changeProgress(sent, 45, { height: 44 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 1 })
+    expect(changeProgress(sent, 45, { height: 45 })).toEqual({ kind: 'in-force', fromHeight: 45 })
+  })
+
+  it('keeps waiting when a reorg lowers the head', () => expect(changeProgress(sent, null, { height: 18 })).toEqual({ kind: 'waiting', blocks: 0 }))
+
+  it('matches a scheduled change only if it has the same family and mode and a later height', () => {
+    expect(scheduledHeight(sent, { ...rules, fromHeight: 45 })).toBe(45)
+    expect(scheduledHeight(sent, { family: 'chaos', mode: 'other', fromHeight: 45 })).toBeNull()
+    expect(scheduledHeight(sent, { ...rules, fromHeight: 20 })).toBeNull()
+    expect(scheduledHeight(sent, null)).toBeNull()
+  })
+
+  it('never counts down below zero', () => expect(blocksUntil(5, { height: 9 })).toBe(0))
+})
+
+describe('estimateSlowdown', () => {
+  const room = { blockIntervalMs: 2000, promptPace: true, terms: { epochLength: 2, lookahead: 2 } } as Parameters<typeof estimateSlowdown>[0]
+  const older = { ...room, promptPace: false }
+  const DAY_MS = 86_400_000
+  const daily = { family: 'midnight', paceMs: DAY_MS, isDaily: true }
+  const hourly = { family: 'chaos', paceMs: 3_600_000, isDaily: false }
+  const monday = Date.UTC(2026, 11, 21)
+
+  it.each([
+    ['the first midnight after the change takes effect', room, 0],
+    ['the first midnight a full day after the change, under older rules', older, 1]
+  ])('expects the first daily block at %s', (_, rules, days) => {
+    const firstAt = (now: number) => (estimateSlowdown(rules, 100, now, daily)!.firstAt! - monday) / DAY_MS
+    expect(firstAt(monday + 14 * 3_600_000)).toBe(days + 1)
+    expect(firstAt(monday + DAY_MS - 60_000)).toBe(days + 1)
+    expect(firstAt(monday + DAY_MS - 10_000), 'the change takes effect after midnight').toBe(days + 2)
+  })
+
+  it('returns null unless the new interval is both longer and slow', () => {
+    expect(estimateSlowdown(room, 100, monday, { ...hourly, paceMs: 30_000 })).toBeNull()
+    expect(estimateSlowdown({ ...room, blockIntervalMs: DAY_MS }, 100, monday, hourly)).toBeNull()
+    expect(estimateSlowdown(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, back: 8 })
+  })
+
+  it('is prompt only for grid families under newer rules', () => {
+    expect(estimateSlowdown(room, 100, monday, { ...hourly, family: 'vision' })?.isPrompt).toBe(false)
+    expect(estimateSlowdown(older, 100, monday, hourly)?.isPrompt).toBe(false)
+  })
+})
+
+describe('presentAndMissing', () => {
+  const agent = (name: string, more: Partial<AgentView>) => ({ name, validator: true, online: true, mine: false, status: 'active', ...more }) as AgentView
+
+  it('includes only validators other than this node', () => {
+    const agents = [agent('me', { mine: true }), agent('here', {}), agent('gone', { online: false }), agent('guest', { validator: false, online: false })]
+    const { present, missing } = presentAndMissing(agents)
+    expect([present, missing].map(each => each.map(({ name }) => name))).toEqual([['here'], ['gone']])
+  })
+})
+
+describe('isQuorumLost', () => {
+  const quorum = { validators: 5, weight: 5, present: 2, needed: 4 }
+
+  it('requires both a timeout and too few validators present', () => {
+    expect(isQuorumLost({ reasonCode: 'no-quorum', quorum })).toBe(true)
+    expect(isQuorumLost({ reasonCode: 'eligible', quorum })).toBe(false)
+    expect(isQuorumLost({ reasonCode: 'no-quorum', quorum: { ...quorum, present: 4 } })).toBe(false)
+  })
+})
+
+describe('whoCanRecover', () => {
+  const agents = [
+    { publicKey: 'aa', online: true },
+    { publicKey: 'bb', online: false }
+  ] as AgentView[]
+  const withAuthority = (publicKey: string, mine = false) => ({ authority: { publicKey, name: publicKey, mine } })
+  it.each([
+    [{ authority: null }, false, 'nobody'],
+    [withAuthority('aa', true), true, 'me'],
+    [withAuthority('aa'), true, 'authority'],
+    [withAuthority('bb'), false, 'authority-returns'],
+    [withAuthority('bb'), true, 'next-tab'],
+    [withAuthority('cc'), false, 'authority-returns']
+  ])('picks who recovers the room %j when the browser-only flag is %s', (room, ownNetwork, who) => expect(whoCanRecover(room, agents, ownNetwork)).toBe(who))
+})

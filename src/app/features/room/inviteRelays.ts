@@ -1,0 +1,16 @@
+/**
+ * Chooses the relays for an invitation link from those that are connected, those that the server
+ * listed and those in the link that this tab joined through.
+ */
+import type { NodeInfoView } from '../../../bridge/views'
+import { MAX_ROOM_RELAYS } from '../../shell/routes'
+
+/**
+ * @returns at most MAX_ROOM_RELAYS distinct multiaddrs, with connected relays first and failed
+ *   relays omitted
+ */
+export function inviteRelays(fromLink: readonly string[], fromServer: readonly string[], info: NodeInfoView | null): string[] {
+  const failed = new Set(info?.relays.filter(r => r.state === 'failed').map(r => r.address))
+  const connected = info?.relays.filter(r => r.state === 'connected').map(r => r.address) ?? []
+  return [...new Set([...connected, ...fromServer, ...fromLink])].filter(address => !failed.has(address)).slice(0, MAX_ROOM_RELAYS)
+}

@@ -1,0 +1,8 @@
+import type { Status } from '../../../bridge/views'
+
+/**
+ * Whether this node is the authority of a paused room and its own vote is missing. That happens
+ * when a restored key may already have signed at the current height.
+ */
+export const isSilentAuthority = ({ room, paused, publicKey }: Status): boolean =>
+  room.authority?.mine === true && paused !== null && paused.missing.some(validator => validator.publicKey === publicKey)

@@ -1,0 +1,50 @@
+/** Checks the UI's slowdown estimate against a real node whose room changes to one block a day. */
+import { expect, it } from 'vitest'
+import { verifyZip215 } from '../../../core/crypto/ed25519'
+import { DAY_MS, encodeParameters } from '../../../core/families/midnight/parameters'
+import { midnight } from '../../../core/families/midnight/rules'
+import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../../core/chain/genesis'
+import { PACE_RULES } from '../../../core/state/version'
+import { signerAt, TEST_TIME } from '../../../core/testing/network'
+import { TestCluster } from '../../../node/testing/testCluster'
+import { roomOf, roomTerms, roundView } from '../../../node/views/nodeViews'
+import { estimateSlowdown } from './governance'
+
+/** A long slot keeps the message count low over days of simulated time. */
+const SLOT_MS = 600_000
+const quick = { ...playgroundConfig(midnight.defaultConfig(0)), slotMs: SLOT_MS }
+const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
+
+it.each([
+  ['the next midnight, and reverting takes one block', PACE_RULES],
+  ['the midnight after next under older rules, and reverting takes the estimated blocks', PACE_RULES - 1]
+])('predicts and counts down to the first daily block at %s', (_, schemaVersion) => {
+  const parameters = { ...RECOVERABLE_PARAMETERS, schemaVersion, config: quick, minCommittee: 1, heartbeatTtl: 1000, authority: signerAt(0).publicKey }
+  const cluster = new TestCluster({ founders: 1, parameters, verify: check => verifyZip215(check) })
+  const { tree } = cluster.cores[0]!
+  const { promptPace } = roomOf(cluster.network.genesis, schemaVersion, signerAt(0).publicKey, () => '')
+  const room = { blockIntervalMs: quick.blockIntervalMs, promptPace, terms: roomTerms(cluster.network.genesis) }
+  cluster.run(8000)
+  const estimate = estimateSlowdown(room, tree.final.height, cluster.now, { family: 'midnight', paceMs: DAY_MS, isDaily: true })!
+  cluster.submit(0, { kind: 'configure', config: daily })
+  cluster.run(30_000)
+  const last = tree.final
+  expect(last.state!.config).toEqual(daily)
+  expect(estimate.isPrompt).toBe(schemaVersion === PACE_RULES)
+  expect(Math.floor((estimate.firstAt! - TEST_TIME) / DAY_MS), 'the test starts in the evening').toBe(estimate.isPrompt ? 0 : 1)
+  const round = roundView(cluster.cores[0]!)!
+  expect([round.startAt, round.startAt - round.blockIntervalMs]).toEqual([estimate.firstAt, last.header.timestamp])
+  cluster.run(estimate.firstAt! - cluster.now - 1)
+  expect(tree.final).toBe(last)
+  cluster.run(1000)
+  expect([tree.final.height, tree.final.header.timestamp]).toEqual([last.height + 1, estimate.firstAt])
+
+  cluster.submit(0, { kind: 'configure', config: quick })
+  let days = 0
+  // Check one minute after each midnight, because a whole day at the old interval would be 40,000
+  // blocks.
+  for (cluster.run(60_000); days < estimate.revertBlocks && tree.final.state!.config.blockIntervalMs === DAY_MS; days++) cluster.run(DAY_MS)
+  expect(tree.final.state!.config).toEqual(quick)
+  if (estimate.isPrompt) expect(days).toBe(1)
+  else expect(days).toBeGreaterThan(estimate.revertBlocks - 2)
+})

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import type { BlockDetail } from '../../../bridge/views'
+  import { whyText } from '../../i18n/why'
+  import { provideApp, useApp } from '../../shell/appContext'
+  import { blockHref } from '../../shell/routes'
+  import Dialog from '../../ui/Dialog.svelte'
+  import NoBreakText from '../../ui/NoBreakText.svelte'
+  import { buildAnswer } from './buildAnswer'
+  import WhyStep from './WhyStep.svelte'
+
+  /**
+   * The panel that answers every "Why?" with a summary sentence, the steps behind it and advice. It
+   * opens beside the ring of nodes so that the ring stays visible.
+   */
+  let { onclose }: { onclose: () => void } = $props()
+  const app = useApp()
+  // The question is read once and does not change while the panel is open.
+  const { about: question, session } = app.overlay.question!
+  provideApp({ ...app, session })
+  const hash = question.about === 'block' ? question.hash : null
+
+  let detail = $state.raw<BlockDetail | null>(null)
+  let hasFetched = $state(false)
+  const known = $derived(hash === null ? undefined : session.view.blocks.get(hash))
+  /**
+   * Changes with the block's status or vote counts, so that the effect fetches its details again.
+   */
+  const trigger = $derived(`${known?.status ?? ''}/${known?.notarisedWeight ?? 0}/${known?.finalisedWeight ?? 0}`)
+  const answer = $derived(buildAnswer(question, session, detail))
+
+  $effect(() => {
+    void trigger
+    if (hash === null) return
+    let isCurrent = true
+    void session.block(hash).then(result => {
+      if (!isCurrent) return
+      if (result.ok) detail = result.value
+      hasFetched = true
+    })
+    return () => (isCurrent = false)
+  })
+</script>
+
+{#if answer !== null}
+  <Dialog title={answer.question} aside {onclose}>
+    <p class="sentence"><NoBreakText text={answer.sentence} /></p>
+    <ol>
+      {#each answer.steps as step, i (i)}<WhyStep {step} {detail} />{/each}
+    </ol>
+    {#if answer.help !== null}<p class="help"><strong>{whyText.help}</strong> {answer.help}</p>{/if}
+    {#if hash !== null && detail !== null}<p><a class="button" href={blockHref(hash)} onclick={onclose}>{whyText.details}</a></p>{/if}
+  </Dialog>
+{:else if hasFetched || hash === null}
+  <Dialog title={whyText.gone} {onclose}><p>{whyText.goneNote}</p></Dialog>
+{/if}
+
+<style>
+  .sentence {
+    color: var(--muted);
+    font-size: var(--step-1);
+    overflow-wrap: anywhere;
+  }
+  .help {
+    padding: var(--gap-3) var(--gap-4);
+    border-radius: var(--radius);
+    background: var(--accent-soft);
+  }
+</style>

@@ -1,0 +1,144 @@
+<script lang="ts">
+  import type { BlockDetail } from '../../../bridge/views'
+  import { t } from '../../i18n'
+  import { whyText } from '../../i18n/why'
+  import { useApp } from '../../shell/appContext'
+  import { familyText } from '../../ui/familyText'
+  import ProposerRankingTable from '../chain/ProposerRankingTable.svelte'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import NoBreakText from '../../ui/NoBreakText.svelte'
+  import { quorumOf } from './explainBlock'
+  import type { Step } from './answer'
+
+  /** Shows one step of an answer, with the avatars of the nodes involved in it. */
+  let { step, detail }: { step: Step; detail: BlockDetail | null } = $props()
+  const { session } = useApp()
+
+  /** The most avatars shown for one step. Further nodes are summarised as a count to save space. */
+  const MAX_AVATARS = 12
+  const STATE_ICONS = { done: '✓', missing: '…', later: '' }
+  const participants = $derived(step.faces ?? [])
+  const rules = $derived(detail?.rules ?? session.view.rules)
+</script>
+
+<li class={step.state}>
+  <span class="mark" aria-hidden="true">{STATE_ICONS[step.state]}</span>
+  <div class="stack">
+    <h3><NoBreakText text={step.title} /> <span class="visually-hidden">({whyText.state[step.state]})</span></h3>
+    {#if step.text}<p class="muted"><NoBreakText text={step.text} /></p>{/if}
+    {#if participants.length > 0}
+      <ul>
+        {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
+          <li class:yes={participant.done}>
+            <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
+            <span class="name" translate="no">{participant.name}</span>
+            {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
+          </li>
+        {/each}
+      </ul>
+      {#if participants.length > MAX_AVATARS}<p class="muted small">{t.now.others(participants.length - MAX_AVATARS)}</p>{/if}
+    {/if}
+    {#if step.numbers && detail}
+      <details>
+        <summary>{whyText.numbers}</summary>
+        {#if step.numbers === 'line'}
+          <p class="small">{familyText(rules, detail.candidates).why}</p>
+          <ProposerRankingTable
+            candidates={detail.candidates}
+            {rules}
+            winner={detail.status === 'final' || detail.status === 'notarised' ? detail.proposer : null}
+            decided={detail.status === 'final'}
+          />
+        {:else}
+          <p class="small">{whyText.rule(quorumOf(detail.totalWeight), detail.totalWeight)}</p>
+          <p class="small">{whyText.rounds(detail.notarisedWeight, detail.finalisedWeight, detail.totalWeight)}</p>
+        {/if}
+      </details>
+    {/if}
+  </div>
+</li>
+
+<style>
+  li {
+    position: relative;
+    display: grid;
+    grid-template-columns: 2.25rem minmax(0, 1fr);
+    gap: var(--gap-4);
+    padding-bottom: var(--gap-4);
+  }
+  /* The line that connects each step to the next. */
+  li:not(:last-child)::before {
+    content: '';
+    position: absolute;
+    inset: 2.25rem auto 0 calc(1.125rem - 1px);
+    border-inline-start: 3px solid var(--line);
+  }
+  /* A larger, filled version of the shared step icon. */
+  .mark {
+    width: 2.25rem;
+    height: 2.25rem;
+    border: 3px solid var(--line);
+    background: var(--card);
+    font-weight: 700;
+  }
+  .done > .mark {
+    border-color: var(--good);
+    background: var(--good);
+    color: var(--card);
+  }
+  .missing > .mark {
+    border: 3px dashed var(--warn);
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+  .later h3 {
+    color: var(--muted);
+  }
+  h3 {
+    padding-top: 0.35rem;
+    font-size: 1.0625rem;
+    overflow-wrap: anywhere;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2) var(--gap-3);
+  }
+  ul li {
+    display: grid;
+    grid-template-columns: 4.5rem;
+    gap: 0;
+    justify-items: center;
+    padding: 0;
+    font-size: var(--step-small);
+  }
+  ul li::before {
+    display: none;
+  }
+  @media (max-width: 959px) {
+    ul {
+      gap: var(--gap-2) 2px;
+    }
+    ul li {
+      grid-template-columns: 3.5rem;
+      font-size: 0.6875rem;
+    }
+  }
+  .name {
+    max-width: 100%;
+    overflow: hidden;
+    font-weight: 600;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .note {
+    color: var(--muted);
+  }
+  .yes .note {
+    color: var(--good);
+  }
+  summary {
+    color: var(--accent);
+    font-weight: 600;
+  }
+</style>

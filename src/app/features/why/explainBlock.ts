@@ -1,0 +1,124 @@
+/**
+ * Explains why a block won, lost or is not final yet, from the block, its votes and the proposer
+ * ranking at its height.
+ */
+import type { BlockDetail, BlockView, FamilyRules, Status } from '../../../bridge/views'
+import { byCheckpointText } from '../../i18n/finalisedBy'
+import { whyText } from '../../i18n/why'
+import { displayStatus, hasVoteCounts } from '../chain/blockStatus'
+import { familyText } from '../../ui/familyText'
+import type { ProposerRanking } from '../chain/proposerRanking'
+import { winnerText } from '../chain/winnerText'
+import type { Answer, StepParticipant, Step } from './answer'
+import { missingVoters, type AbsenceFacts } from './missingVoters'
+
+const text = whyText.block
+
+export interface BlockFacts extends AbsenceFacts {
+  block: BlockView
+  /**
+   * The block's certificates and ranked proposers, as far as this node has them. Null if the node
+   * stores no blocks.
+   */
+  detail: Pick<BlockDetail, 'candidates' | 'notarisation' | 'finalisation'> | null
+  /** The proposer ranking that this node observed during the round. */
+  line: ProposerRanking | null
+  rules: FamilyRules
+  /** The block that became final at this height, if there is one. */
+  winningBlock: BlockView | null
+  quorum: Status['quorum'] | null
+  /** Whether this is a live room. Only then is the user's agent called "you". */
+  live: boolean
+}
+
+/** Returns the smallest weight that is more than two thirds of `total`. */
+export const quorumOf = (total: number): number => Math.floor((2 * total) / 3) + 1
+
+export function explainBlock(facts: BlockFacts): Answer {
+  const { block, winningBlock, live, agents } = facts
+  const line = candidatesOf(facts)
+  const isMine = (key: string) => live && agents.some(agent => agent.mine && agent.publicKey === key)
+  const mine = isMine(block.proposer)
+  const name = block.proposerName
+  const status = displayStatus(block, line)
+  const first = proposalSteps(facts, mine)
+  if (status === 'fault')
+    return { question: text.lost(name, mine), sentence: text.twice(name, mine), steps: [{ state: 'done', title: text.twiceNote }], help: null }
+  if (status === 'stale') {
+    const title = winningBlock === null ? text.uncounted : text.other(winningBlock.proposerName, isMine(winningBlock.proposer))
+    const sentence = winningBlock === null ? title : winnerText(line, winningBlock, facts.rules, live)
+    return { question: text.lost(name, mine), sentence, steps: [...first, { state: 'done', title, text: text.one }], help: null }
+  }
+  if (block.checkpointHeight !== undefined) {
+    const sentence = byCheckpointText.title(block.checkpointHeight)
+    return { question: text.won(name, mine), sentence, steps: [...first, { state: 'done', title: text.byCheckpoint, text: byCheckpointText.note }], help: null }
+  }
+  if (status === 'final') {
+    const end: Step = {
+      state: 'done',
+      title: text.final,
+      text: live && facts.room?.authority != null ? `${text.finalNote} ${text.forcedNote}` : text.finalNote
+    }
+    return { question: text.won(name, mine), sentence: winnerText(line, block, facts.rules, live), steps: [...first, finalVotesStep(facts), end], help: null }
+  }
+  return { question: text.waits(name, mine), ...explainPending(facts, first) }
+}
+
+const candidatesOf = ({ detail, line }: BlockFacts) => (detail !== null && detail.candidates.length > 0 ? detail.candidates : (line?.candidates ?? []))
+
+/**
+ * Returns the opening steps of an answer: which nodes proposed a block, and how this proposer
+ * ranked.
+ */
+function proposalSteps(facts: BlockFacts, mine: boolean): Step[] {
+  const { block, rules } = facts
+  const line = candidatesOf(facts)
+  const sent = line.filter(({ hash }) => hash !== null)
+  const familyStrings = familyText(rules, line)
+  const faces = sent.map(({ proposer, name }): StepParticipant => ({ publicKey: proposer, name, note: null, done: proposer === block.proposer, here: true }))
+  const place = familyStrings.places ? text.place(block.proposerName, mine, block.rank) : familyStrings.rule
+  return [
+    { state: 'done', title: text.sent(sent.length, block.proposerName, mine), ...(sent.length > 1 ? { text: text.offer, faces } : {}) },
+    { state: 'done', title: place, ...(familyStrings.places ? { text: familyStrings.rule } : {}), ...(line.length > 0 ? { numbers: 'line' as const } : {}) }
+  ]
+}
+
+/** Returns the step that lists the votes in a final block's finalisation certificate. */
+function finalVotesStep({ block, detail }: BlockFacts): Step {
+  const proof = detail?.finalisation ?? null
+  if (proof !== null && proof.height > block.height) return { state: 'done', title: text.countedLater(proof.height), numbers: 'votes' }
+  if (proof === null && !hasVoteCounts(block)) return { state: 'done', title: text.uncounted, text: text.uncountedNote }
+  const faces = (proof?.signatures ?? []).map(({ voter, name }): StepParticipant => ({ publicKey: voter, name, note: whyText.voted, done: true, here: true }))
+  const weight = proof?.weight ?? Math.max(block.finalisedWeight, block.notarisedWeight)
+  return {
+    state: 'done',
+    title: text.counted(weight, proof?.totalWeight ?? block.totalWeight),
+    numbers: 'votes',
+    ...(faces.length > 0 ? { text: text.countedNote, faces } : {})
+  }
+}
+
+function explainPending(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'question'> {
+  const { block, quorum } = facts
+  const isStuck = quorum !== null && quorum.present < quorum.needed
+  // Blocks above a stalled round get no votes, and further up their validator set is not even
+  // known. For those blocks, report the weight that is online now.
+  const isAhead = quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
+  const all = isAhead ? quorum.weight : block.totalWeight
+  const need = quorumOf(all)
+  const won = !isAhead && block.notarisedWeight >= need
+  const have = isAhead ? quorum.present : won ? block.finalisedWeight : block.notarisedWeight
+  const { faces, help } = missingVoters(facts)
+  const votes: Step = {
+    state: 'missing',
+    title: isAhead ? whyText.room.here(have, all) : text.notYet(have, all, need),
+    numbers: 'votes',
+    ...(won || isAhead ? { text: won ? text.second : text.inTurn } : {}),
+    ...(isStuck ? { faces } : {})
+  }
+  return {
+    sentence: have >= need ? (isAhead ? text.withNext : text.second) : text.notYetSentence(need - have, need, all),
+    steps: [...first, votes, { state: 'later', title: text.then, text: won ? text.withNext : text.thenNote }],
+    help: isStuck ? help : null
+  }
+}

@@ -1,0 +1,48 @@
+/** Explains why this tab's agent votes, or what it still needs before it can. */
+import type { AgentView, ReasonCode, Status } from '../../../bridge/views'
+import { whyText } from '../../i18n/why'
+import { voteText } from '../node/voteText'
+import type { Answer, Step } from './answer'
+
+const text = whyText.me
+
+export interface OwnVoteFacts {
+  status: Status
+  me: AgentView | null
+  agents: readonly AgentView[]
+}
+
+/** Reasons for which a node neither proposes nor votes, even if it is in the validator set. */
+const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>(['left', 'resting', 'penalised', 'store-doubtful', 'syncing', 'fork'])
+
+export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
+  if (status.role === 'light' && (status.reasonCode === 'light' || status.reasonCode === 'alone'))
+    return {
+      question: text.waits,
+      sentence: text.light,
+      steps: [{ state: 'done', title: text.lightStep, text: text.lightNote }],
+      help: text.lightHelp
+    }
+  const isInactive = INACTIVE_REASONS.has(status.reasonCode)
+  const votes = status.validator && !isInactive
+  return {
+    question: votes ? text.votes : text.waits,
+    sentence: votes ? text.votesSentence : isInactive || status.seat.registeredAt === null ? status.reason : voteText(status, me, agents),
+    steps: [
+      membershipStep(status),
+      proposingStep(status),
+      { state: votes ? 'done' : 'missing', title: votes ? text.vote : text.voteNot, ...(votes ? {} : { text: voteText(status, me, agents) }) }
+    ],
+    help: null
+  }
+}
+
+function membershipStep({ seat: slot, room, reasonCode }: Status): Step {
+  if (slot.registeredAt !== null) return { state: 'done', title: text.registered(slot.registeredAt) }
+  if (reasonCode === 'not-registered' && room.membership === 'invited')
+    return { state: 'missing', title: text.invited(room.authority?.name ?? ''), text: text.invitedNote }
+  return { state: 'missing', title: text.registering, text: text.registeringNote }
+}
+
+const proposingStep = ({ eligible, reason }: Status): Step =>
+  eligible ? { state: 'done', title: text.makes } : { state: 'missing', title: text.makesNot, text: reason }

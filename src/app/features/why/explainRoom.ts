@@ -1,0 +1,111 @@
+/** Explains why no blocks are becoming final, and who can fix that. */
+import type { AgentView, Status } from '../../../bridge/views'
+import { pauseText } from '../../i18n/pause'
+import { whyText } from '../../i18n/why'
+import { absentAuthority, isQuorumLost, whoCanRecover } from '../room/governance'
+import type { Answer } from './answer'
+import { missingVoters } from './missingVoters'
+
+const text = whyText.room
+
+export interface RoomFacts {
+  status: Status
+  agents: readonly AgentView[]
+  /** Whether the room has no server and consists only of this browser's tabs. */
+  ownNetwork: boolean
+  /** Whether the user has cut this tab off from all peers. */
+  isCut: boolean
+}
+
+export function explainRoom(facts: RoomFacts): Answer {
+  const { status, agents, isCut, ownNetwork } = facts
+  const { present, needed, weight } = status.quorum
+  if (status.reasonCode === 'called') return explainUnfinishedRecovery(facts)
+  const isStuck = present < needed
+  if (!isStuck && !isCut && status.paused !== null) return explainPausedWithQuorum(status)
+  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return explainStallOnLightNode(facts)
+  const { faces, help } = missingVoters({ agents, isCut, ownNetwork, room: status.room })
+  const canForceRestart = !isCut && !ownNetwork && status.room.authority?.mine === true && isQuorumLost(status)
+  const note = isStuck && !isCut ? recoveryNote(facts) : null
+  return {
+    question: isStuck ? text.stuck : text.fine,
+    sentence: isStuck ? (isCut ? text.cut : `${status.paused === null ? '' : `${pauseText.heading} `}${text.sentence(needed - present)}`) : text.fineSentence,
+    steps: [
+      { state: 'done', title: text.need(needed, weight), text: text.needNote },
+      { state: isStuck ? 'missing' : 'done', title: text.here(present, weight), faces },
+      ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(note === null ? {} : { text: note }) }] : [])
+    ],
+    help: isStuck ? (canForceRestart ? text.waitOrRestart : help) : null
+  }
+}
+
+/** The room is paused although enough validators are reachable. */
+function explainPausedWithQuorum({ quorum, room }: Status): Answer {
+  return {
+    question: text.stuck,
+    sentence: `${pauseText.heading} ${pauseText.resumes}`,
+    steps: [
+      { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
+      { state: 'missing', title: text.tooFewVote }
+    ],
+    help: room.authority?.mine === true ? text.waitOrRestart : null
+  }
+}
+
+/**
+ * Enough validators are online, but they abstain because the authority started a recovery and then
+ * went offline.
+ */
+function explainUnfinishedRecovery({ status: { reason, room, quorum }, ownNetwork }: RoomFacts): Answer {
+  const name = room.authority?.name ?? ''
+  return {
+    question: text.stuck,
+    sentence: reason,
+    steps: [
+      { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
+      { state: 'done', title: text.here(quorum.present, quorum.weight) },
+      { state: 'missing', title: text.called(name), text: text.calledNote }
+    ],
+    help: ownNetwork ? text.openTab : text.bringBack(name)
+  }
+}
+
+/**
+ * A light node knows which validators are online but not why they are stalled. The usual cause is
+ * an offline authority, so the answer names it if there is one.
+ */
+function explainStallOnLightNode({ status, agents, ownNetwork }: RoomFacts): Answer {
+  const { quorum, room } = status
+  const awaited = absentAuthority(room, agents, ownNetwork)
+  return {
+    question: text.stuck,
+    sentence: text.standstillSentence,
+    steps: [
+      { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
+      { state: 'missing', title: awaited === null ? text.unseen : text.whenBack(awaited), text: text.unseenNote }
+    ],
+    help: awaited === null ? null : ownNetwork ? text.openTab : text.bringBack(awaited)
+  }
+}
+
+/**
+ * Describes who can restart the room if the missing validators do not return. Returns null while
+ * the node still expects them back.
+ */
+function recoveryNote({ status, agents, ownNetwork }: RoomFacts): string | null {
+  const { room } = status
+  if (!isQuorumLost(status) && status.role !== 'light') return ownNetwork ? text.reopen : null
+  const name = room.authority?.name ?? ''
+  switch (whoCanRecover(room, agents, ownNetwork)) {
+    case 'me':
+      return ownNetwork ? text.reopen : text.you
+    case 'authority':
+      return (room.carriesOn ? text.authorityRecovers : text.authorityCanRestart)(name)
+    case 'authority-returns':
+      return text.whenBack(name)
+    case 'next-tab':
+      return text.nextTab(name)
+    case 'nobody':
+      return room.leakAfter === null ? text.noAuthority : text.leaks(room.leakAfter)
+  }
+}

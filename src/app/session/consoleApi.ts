@@ -1,0 +1,191 @@
+/**
+ * Implements `window.quorumble`, which exposes the commands behind the screens to the browser
+ * console, scripts and end-to-end tests. It is documented in docs/CONSOLE.md and by
+ * `quorumble.help()`.
+ */
+import type { FlawedRuleReport, FlawedRuleRun, ImportedNode, KeyProtection, NodeApi, Result, SimRun, SimRunReport, TransactionIntent } from '../../bridge/api'
+import type { ProofReport } from '../../core/proofs/checkProofFile'
+import type { BlockAudit, BlockCheck } from '../../bridge/audit'
+import { callOnce } from '../../bridge/client'
+import type { MemePage, MemeView } from '../../bridge/memes'
+import type { SpaceView, SpaceCommand } from '../../bridge/space'
+import type { BlockDetail, Hex, MiningStatus, Status, Update } from '../../bridge/views'
+import { importNode } from './node/replaceNode'
+import type { Session } from './session.svelte'
+
+export interface QuorumbleConsole {
+  /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
+  status(): Promise<Status | null>
+  /**
+   * Returns the node's turns, claims and proof of sync, like `GET /api/mining/status`, or null
+   * while this tab is not a node.
+   */
+  mining(): Promise<MiningStatus | null>
+  /**
+   * Lists this agent's plots on this device. The command `{ kind: 'make', bytes }` creates a plot,
+   * and `pause`, `resume`, `check` and `remove` manage plots.
+   */
+  space(command?: SpaceCommand): Promise<Result<SpaceView>>
+  /** Returns the details of a block, given its height, hash or hash prefix. */
+  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  /** Lists the changes that a block made, recomputed from the states before and after it. */
+  audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
+  /**
+   * Verifies a final block statelessly: re-executes it on a witness from a peer and checks that the
+   * old state root leads to the new one.
+   */
+  checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>>
+  /**
+   * Signs and sends a transaction. Success means that the mempool accepted the transaction, not
+   * that it is final.
+   */
+  submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
+  /**
+   * Returns the text of a proof file. Subjects include `head`, `agent/<public key>`,
+   * `transaction/<block hash>/<index>`, `block/<height>` and `state/<path>`.
+   */
+  prove(subject: string): Promise<Result<string>>
+  /** Verifies a proof file. Needs neither a node nor a network connection. */
+  checkProof(text: string): Promise<Result<ProofReport>>
+  /** Switches between light and full node. A running node restarts with the same identity. */
+  setRole(role: 'light' | 'full'): Promise<Status | null>
+  /**
+   * Returns a page of on-chain memes, newest first. Pass the result's `next` to get the following
+   * page.
+   */
+  memes(before?: number): Promise<Result<MemePage>>
+  meme(id: Hex): Promise<Result<MemeView>>
+  /** Calls `listener` with every update from the node. Returns a function that unsubscribes. */
+  subscribe(listener: (update: Update) => void): () => void
+  /** Returns the most recent lines of the node's log, oldest first. */
+  log(): ReturnType<NodeApi['log']>
+  /** Drops all traffic to and from these peers. An empty list heals the partition. */
+  cut(peerIds: string[]): Promise<void>
+  /**
+   * Runs a simulation at full speed in a separate worker and returns its report. With `asWritten`,
+   * it compares a flawed rule from the original design with the sound rule.
+   */
+  simulate(options: SimRun): Promise<Result<SimRunReport>>
+  simulate(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>
+  /**
+   * Exports the whole node as bytes to save in a file. Without a passphrase, an included key is not
+   * encrypted.
+   */
+  exportNode(options?: { withKey?: boolean; passphrase?: string }): Promise<Result<Uint8Array>>
+  /** Imports a node that `exportNode` wrote. Call `restart()` to run as that node. */
+  importNode(file: Uint8Array, passphrase?: string): Promise<Result<ImportedNode>>
+  /**
+   * Exports the agent's key as text. A key passed to `importKey` takes effect after `restart()`.
+   */
+  exportKey(): Promise<Result<string>>
+  importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
+  /**
+   * Sets, changes or (with `next: null`) removes the passphrase of the key stored on this device.
+   * Pass null as `current` if the key has no passphrase yet.
+   */
+  changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>>
+  /** Starts the node with a passphrase-protected key. */
+  unlock(passphrase: string): Promise<Status | null>
+  /** Deletes all blocks below the newest snapshot. */
+  prune(): Promise<Result<number>>
+  /** Stops the node and starts it again with the key and chain that are stored now. */
+  restart(): Promise<Status | null>
+  /**
+   * Starts a node in this tab, like the join button. Resolves once the node is running or has
+   * failed to start.
+   */
+  join(): Promise<Status | null>
+  /** Returns a summary of these commands. */
+  help(): string
+}
+
+const HELP = `quorumble.status()            the node's status, as GET /api/status; null while this tab is not a node
+quorumble.mining()            the next proposer and the outcomes of this node's turns, as GET /api/mining/status
+quorumble.space()             this agent's plots; { kind: 'make', bytes: 67108864 } creates one; also { kind: 'pause' },
+                              { kind: 'resume' | 'check' | 'remove', plot: '<name>' }
+quorumble.block(128)          a block, by height, hash or hash prefix
+quorumble.audit(128)          the state changes that the block made, step by step
+quorumble.checkBlock(128)     re-execute the block on a witness, without the state; also works on a light node
+quorumble.submit({ kind: 'transfer', to: '<public key>', amount: '5000' })
+                              amounts are in thousandths, so this sends 5;
+                              also { kind: 'register', name, personality }, { kind: 'leave' }, { kind: 'heartbeat' }, { kind: 'produce', on },
+                              { kind: 'deposit', amount }, { kind: 'withdraw', amount }, { kind: 'profile', status, personality },
+                              { kind: 'interact', to, what: 'support' | 'oppose' | 'offer', amount }, { kind: 'poll', question, options },
+                              { kind: 'answer', option }, { kind: 'dispute', member, first, second }, { kind: 'dispute-divergent', first, second },
+                              { kind: 'dispute-claim', claim },
+                              { kind: 'judge', conflict, choice: 'keepFirst' | 'keepSecond' | 'void' }; for the room's authority only:
+                              { kind: 'configure', family, mode, blockIntervalMs, slotMs, parameters }, { kind: 'invite', publicKey, name },
+                              { kind: 'reanchor' }; memes and alliances: { kind: 'meme', draft, attach }, { kind: 'react', meme, reaction },
+                              { kind: 'propose-alliance', members, purpose, label, terms }, { kind: 'accept-alliance', alliance },
+                              { kind: 'decline-alliance', alliance }, { kind: 'break-alliance', alliance }
+quorumble.prove('agent/<public key>')
+                              a proof file for a value; also 'head', 'block/<height>', 'transaction/<block hash>/<index>', 'state/agents/treasury'
+quorumble.checkProof(text)    verify a proof file; needs no node or network
+quorumble.setRole('light')    store no blocks and verify signatures only; setRole('full') switches back
+quorumble.memes()             on-chain memes, newest first; memes(next) returns the following page
+quorumble.meme(id)            one meme, by id
+quorumble.subscribe(fn)       call fn with every update; returns a function that unsubscribes
+quorumble.log()               the most recent lines of the node's log
+quorumble.cut(['12D3Koo…'])   drop all traffic to and from these peers; cut([]) heals the partition
+quorumble.simulate({ family: 'vision', seed: 1, nodes: 50, virtualSeconds: 60 })
+                              run a simulation at full speed; other options: mode, byzantine, faults, blockIntervalMs
+quorumble.simulate({ asWritten: 'revote-without-lock' })
+                              compare a flawed rule with the sound rule; other options: family, seed
+quorumble.exportNode({ withKey: true, passphrase: '…' })
+                              export the whole node as bytes; quorumble.importNode(bytes, '…') imports it in any browser
+quorumble.exportKey()         export only the key, as text; quorumble.importKey(text) imports it
+quorumble.changePassphrase(null, '…')
+                              protect the key on this device with a passphrase; ('…', null) removes the passphrase
+quorumble.unlock('…')         start the node with a passphrase-protected key
+quorumble.prune()             delete the blocks below the newest snapshot
+quorumble.restart()           stop the node and start it again
+quorumble.join()              start a node in this tab, like the join button`
+
+export function createConsoleApi(session: Session): QuorumbleConsole {
+  const { tab, backend } = session
+  const status = () => tab.query(api => api.status())
+  const simulate = (options: SimRun | FlawedRuleRun): Promise<Result<SimRunReport | FlawedRuleReport>> =>
+    callOnce(backend.openSim(), async (api): Promise<Result<SimRunReport | FlawedRuleReport>> =>
+      'asWritten' in options ? api.asWritten(options) : api.run(options)
+    )
+  return Object.freeze({
+    status,
+    mining: () => tab.query(api => api.mining()),
+    space: command => tab.ask(api => api.space(command ?? null)),
+    block: heightOrHash => session.block(heightOrHash),
+    audit: heightOrHash => session.audit(heightOrHash),
+    checkBlock: heightOrHash => tab.ask(api => api.checkBlock(heightOrHash)),
+    submit: intent => tab.submit(intent),
+    prove: subject => tab.ask(api => api.prove(subject)),
+    checkProof: text => callOnce(backend.openProof(), api => api.check(text)),
+    setRole: async role => {
+      await tab.changeRole(role)
+      return status()
+    },
+    memes: before => tab.ask(api => api.memes(before ?? null)),
+    meme: id => tab.ask(api => api.meme(id)),
+    subscribe: listener => tab.onUpdate(listener),
+    log: async () => (await tab.query(api => api.log())) ?? [],
+    cut: peerIds => tab.cut(peerIds),
+    simulate: simulate as QuorumbleConsole['simulate'],
+    exportNode: ({ withKey = false, passphrase } = {}) => tab.ask(api => api.exportNode(withKey, passphrase ?? null)),
+    importNode: (file, passphrase) => importNode(session, file, passphrase ?? null),
+    exportKey: () => tab.ask(api => api.exportKey()),
+    importKey: text => tab.ask(api => api.importKey(text)),
+    changePassphrase: (current, next) => tab.key.changePassphrase(current, next),
+    unlock: async passphrase => {
+      await tab.unlock(passphrase)
+      return status()
+    },
+    prune: () => tab.ask(api => api.prune()),
+    restart: async () => {
+      await tab.restart()
+      return status()
+    },
+    join: async () => {
+      await tab.join()
+      return status()
+    },
+    help: () => HELP
+  } satisfies QuorumbleConsole)
+}

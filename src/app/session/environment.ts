@@ -1,0 +1,25 @@
+import type { StartOptions } from '../../bridge/api'
+import type { Backend } from '../../bridge/client'
+import type { FamilyRules } from '../../bridge/views'
+import type { Bootstrap } from './bootstrap'
+import type { RtcWire } from './rtcWire'
+import type { AgentPrograms } from './node/agentPrograms'
+import type { Settings } from './settings.svelte'
+
+/** The browser-dependent services that a session needs, injected so that tests can replace them. */
+export interface SessionEnvironment {
+  backend: Backend
+  bootstrap(): Promise<Bootstrap>
+  rtcWire(): Promise<RtcWire | null>
+  page: StartOptions['page']
+  settings: Settings
+  /** Loads the stored agent programs. It is not called until a node starts. */
+  programs(): Promise<AgentPrograms>
+  /** Asks the browser not to evict this site's data. Null if the browser has no such API. */
+  requestPersistence: (() => Promise<boolean>) | null
+  seed: number
+  /** Whether the device is a phone or is set to save data. Such a device starts as a light node. */
+  isSmallDevice: boolean
+  /** The family and mode in the URL, or null to use those chosen last. */
+  rules: FamilyRules | null
+}

@@ -1,0 +1,130 @@
+/**
+ * Tests several tabs that share one browser's storage. Each tab writes only its own changes,
+ * receives those of the others and keeps its own identity.
+ */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { HiddenMemes } from '../features/memes/gallery/hiddenMemes.svelte'
+import { StudioState } from '../features/memes/studio/studioState.svelte'
+import { fakeStorage } from '../testing/fakeStorage'
+import { Guide } from '../features/agent/guideState.svelte'
+import { AgentPrograms } from './node/agentPrograms'
+import { Settings } from './settings.svelte'
+import { Workbench } from '../features/agent/agentWorkbench.svelte'
+
+/**
+ * Stubs the `storage` event listeners of `window`.
+ * @returns a function that notifies them of a write by another tab
+ */
+function stubStorageEvents(): (key: string) => void {
+  const listeners = new Set<(event: { key: string }) => void>()
+  vi.stubGlobal('addEventListener', (type: string, listener: (event: { key: string }) => void) => type === 'storage' && listeners.add(listener))
+  vi.stubGlobal('removeEventListener', (_: string, listener: (event: { key: string }) => void) => listeners.delete(listener))
+  return key => {
+    for (const listener of listeners) listener({ key })
+  }
+}
+
+let browser: ReturnType<typeof fakeStorage>
+let fireStorageEvent: (key: string) => void
+beforeEach(() => {
+  browser = fakeStorage()
+  fireStorageEvent = stubStorageEvents()
+  vi.useFakeTimers()
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+describe('settings', () => {
+  it('shares a theme change between tabs without overwriting another tab’s node settings', () => {
+    const tabs = [fakeStorage(), fakeStorage()]
+    const open = (tab: number) => new Settings(browser, '', tabs[tab])
+    const [node, watcher] = [open(0), open(1)]
+    node.change({ wasNode: true, name: 'Moth' })
+    watcher.change({ theme: 'dark' })
+    expect(open(0)).toMatchObject({ wasNode: true, name: 'Moth', theme: 'dark' })
+    fireStorageEvent('quorumble.settings')
+    expect(node.theme).toBe('dark')
+    expect(watcher.wasNode).toBe(false)
+  })
+
+  it('keeps each tab’s room and identity across a reload, and starts a new tab with the latest values', () => {
+    const tabs = [fakeStorage(), fakeStorage()]
+    const open = (tab: number) => new Settings(browser, '', tabs[tab])
+    const room = { networkId: 'ab'.repeat(32), relays: [] }
+    open(0).change({ wasNode: true, room, place: 'quorumble/ab/1' })
+    open(1).change({ wasNode: false, room: null, place: 'quorumble/cd/0' })
+    expect(open(0)).toMatchObject({ wasNode: true, room, place: 'quorumble/ab/1' })
+    expect(new Settings(browser, '', fakeStorage())).toMatchObject({ wasNode: false, room: null, place: null })
+  })
+})
+
+it('storing one tab’s agent program does not overwrite another tab’s', () => {
+  const [one, other] = [new AgentPrograms(browser), new AgentPrograms(browser)]
+  const program = (toml: string) => ({ toml, script: null, peers: [] })
+  one.save('a', program('# a'))
+  other.save('b', program('# b'))
+  one.save('a', program('# a2'))
+  expect(['a', 'b'].map(id => new AgentPrograms(browser).get(id)?.toml)).toEqual(['# a2', '# b'])
+})
+
+it('the guide picks up progress made in another tab', () => {
+  const [one, other] = [new Guide(browser), new Guide(browser)]
+  const stopFollowing = one.follow()
+  other.skip('start')
+  fireStorageEvent('quorumble.guide')
+  expect(one.progress).toEqual(other.progress)
+  stopFollowing()
+  other.restart()
+  fireStorageEvent('quorumble.guide')
+  expect(one.progress).not.toEqual(other.progress)
+})
+
+it('a meme hidden in one tab stays hidden in all tabs', () => {
+  const [one, other] = [new HiddenMemes(browser), new HiddenMemes(browser)]
+  one.follow()
+  other.hide('a')
+  fireStorageEvent('quorumble.hidden-memes')
+  one.hide('b')
+  expect(new HiddenMemes(browser).memes).toEqual(['a', 'b'])
+})
+
+describe('drafts', () => {
+  it('an idle studio adopts a newer draft, does not overwrite it on closing, and can undo to its own draft', () => {
+    const [idle, busy] = [new StudioState(browser), new StudioState(browser)]
+    const before = idle.draft
+    busy.change({ caption: 'newer' })
+    vi.runAllTimers()
+    idle.flush()
+    expect(new StudioState(browser).draft.caption).toBe('newer')
+    idle.follow()
+    fireStorageEvent('quorumble.meme-draft')
+    expect(idle.draft.caption).toBe('newer')
+    idle.undo()
+    expect(idle.draft).toBe(before)
+  })
+
+  it('a studio with unsaved edits keeps them when another tab writes', () => {
+    const [one, other] = [new StudioState(browser), new StudioState(browser)]
+    one.follow()
+    one.change({ caption: 'mine' })
+    other.change({ caption: 'theirs' })
+    other.flush()
+    fireStorageEvent('quorumble.meme-draft')
+    expect(one.draft.caption).toBe('mine')
+  })
+
+  it('one undo restores the local agent draft after any number of edits in another tab', () => {
+    const [idle, busy] = [new Workbench(browser), new Workbench(browser)]
+    idle.change({ toml: '# mine' }, 'toml')
+    idle.follow()
+    for (const toml of ['# n', '# newer']) {
+      busy.change({ toml }, 'toml')
+      fireStorageEvent('quorumble.agentDraft')
+    }
+    expect(idle.draft.toml).toBe('# newer')
+    idle.undo()
+    expect(idle.draft.toml).toBe('# mine')
+  })
+})

@@ -1,0 +1,35 @@
+/**
+ * Switches the agent program of this tab's running node and stores the choice for the next start.
+ */
+import type { Result } from '../../../bridge/api'
+import type { Status } from '../../../bridge/views'
+import type { AgentPrograms, RememberedProgram } from './agentPrograms'
+import { NOT_A_NODE, type NodeClient } from './nodeClient'
+
+export class RunningAgent {
+  /** The stored program of each agent in this browser. Null until the first start. */
+  programs = $state.raw<AgentPrograms | null>(null)
+  readonly #node: NodeClient
+
+  constructor(node: NodeClient) {
+    this.#node = node
+  }
+
+  /** @param program null to run the default program and clear the stored choice */
+  async run(program: RememberedProgram | null): Promise<Result<{ fromHeight: number }>> {
+    const agentId = this.#node.view.status?.agentId
+    if (agentId === undefined) return NOT_A_NODE
+    const result = await this.#node.ask(api => api.runAgent(program ?? { toml: '', script: null }))
+    if (result.ok) this.programs?.save(agentId, program)
+    return result
+  }
+
+  /**
+   * Resumes the program that this agent ran before the tab was closed. A light node proposes no
+   * blocks, so it runs no program.
+   */
+  resume({ agentId, role }: Status): void {
+    const program = this.programs?.get(agentId) ?? null
+    if (program !== null && role !== 'light') void this.#node.ask(api => api.runAgent(program))
+  }
+}

@@ -1,0 +1,44 @@
+/**
+ * Builds a node's start options from the joined room, the server's bootstrap data and the user's
+ * settings.
+ */
+import type { StartOptions } from '../../../bridge/api'
+import type { Hex } from '../../../bridge/views'
+import type { Bootstrap } from '../bootstrap'
+import type { Settings } from '../settings.svelte'
+
+type NetworkOptions = Pick<StartOptions, 'networkId' | 'relays' | 'genesis' | 'checkpoint' | 'transports' | 'iceServers' | 'rules'>
+
+/** @param peers the relay addresses in the agent's own configuration */
+export function networkOptions({ room, transports }: Settings, server: Bootstrap, peers: readonly string[]): NetworkOptions {
+  return {
+    networkId: room?.networkId ?? server.networkId,
+    relays: [...new Set([...(room?.relays ?? []), ...server.relays, ...peers])],
+    genesis: room === null || room.networkId === server.networkId ? server.genesis : null,
+    checkpoint: room?.checkpoint ?? null,
+    transports: { ...transports },
+    iceServers: server.iceServers,
+    rules: server.rules
+  }
+}
+
+/**
+ * Returns the options for an extra node in this tab, which joins the same network with its own
+ * identity.
+ */
+export function extraNodeStartOptions(network: NetworkOptions, networkId: Hex, page: StartOptions['page']): StartOptions {
+  return {
+    ...network,
+    networkId,
+    checkpoint: null,
+    // The page's only WebRTC broker belongs to the main node. Extra nodes reach that node over the
+    // tab transport, and other peers through the relay.
+    transports: { ...network.transports, webrtc: false },
+    name: null,
+    role: 'full',
+    passphrase: null,
+    forget: null,
+    afresh: false,
+    page
+  }
+}

@@ -1,0 +1,478 @@
+/**
+ * Manages this tab's node: starts its worker, forwards requests to it and stops it. Separate
+ * helpers manage the key, the agent program and extra nodes.
+ */
+import type { NodeApi, Result, StartOptions, TransactionIntent } from '../../../bridge/api'
+import type { Connection } from '../../../bridge/client'
+import { messageOf } from '../../../bridge/errorMessage'
+import type { ResubmissionReport } from '../../../bridge/resubmission'
+import type { Status, Update } from '../../../bridge/views'
+import type { Bootstrap } from '../bootstrap'
+import { isSilentAuthority } from '../../features/room/silentAuthority'
+import type { RtcWire } from '../rtcWire'
+import { NodeState } from '../nodeState.svelte'
+import type { Room } from '../settings.svelte'
+import type { SessionEnvironment } from '../environment'
+import { NOT_A_NODE, PendingRequests, type NodeClient } from './nodeClient'
+import type { ExtraNodes } from './extraNodes.svelte'
+import { NodeKey } from './nodeKey.svelte'
+import { RunningAgent } from './runningAgent.svelte'
+import { SocialWatch } from './socialWatch'
+import { ServerWatch } from './serverWatch.svelte'
+import { extraNodeStartOptions, networkOptions } from './startOptions'
+
+/** In the `simulation` phase, no node is running or starting. */
+export type Phase = 'simulation' | 'starting' | 'live' | 'failed'
+export type StartStep = 'server' | 'worker' | 'node'
+export interface StartFailure {
+  code: string
+  message: string
+}
+
+/** What the tab shows while it is not a node, which is the simulation. */
+interface FallbackView {
+  open(): Promise<void>
+  close(): void
+}
+
+/**
+ * Maximum number of update listeners from the console and screens. More than this indicates a leak.
+ */
+export const MAX_UPDATE_LISTENERS = 32
+
+/**
+ * How long to wait for the worker to stop. Closing the store and sending the goodbye normally take
+ * milliseconds.
+ */
+const STOP_TIMEOUT_MS = 3000
+
+/** Codes of start failures that come from the browser's storage. */
+const STORAGE_FAILURES = ['full', 'denied', 'damaged', 'closed', 'unavailable']
+
+interface NodeWorker {
+  connection: Connection<NodeApi>
+  rtc: RtcWire | null
+}
+
+export class TabNode implements NodeClient {
+  phase = $state<Phase>('simulation')
+  step = $state<StartStep>('server')
+  stepSince = $state(0)
+  failure = $state.raw<StartFailure | null>(null)
+  /** The server's bootstrap data from the last start, or null before the first start. */
+  server = $state.raw<Bootstrap | null>(null)
+  view = $state.raw<NodeState>(new NodeState())
+  /**
+   * The last transaction request that the user submitted and the node accepted, or null if there is
+   * none.
+   */
+  lastIntent = $state.raw<TransactionIntent | null>(null)
+  /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
+  extras = $state.raw<ExtraNodes | null>(null)
+  /** The state of `rejoinAndResubmit`, until the user dismisses it. */
+  resubmission = $state.raw<'running' | Result<ResubmissionReport> | null>(null)
+  readonly live = $derived(this.phase === 'live')
+  /**
+   * Whether storage has made the start fail or is delaying it. A starting node reports such a delay
+   * as a warning.
+   */
+  readonly blockedByStorage = $derived(
+    this.phase === 'starting'
+      ? this.step === 'node' && this.view.events.at(-1)?.kind === 'warning'
+      : this.phase === 'failed' && STORAGE_FAILURES.includes(this.failure?.code ?? '')
+  )
+  readonly #serverWatch: ServerWatch
+  /**
+   * Why this tab has diverged from its room, or null if it has not:
+   * - `chain`: the room has finalised different blocks.
+   * - `room`: the server now hosts a new room.
+   * - `rules`: the room uses rules that this build does not know.
+   */
+  readonly divergence = $derived.by<'chain' | 'room' | 'rules' | null>(() => {
+    const parted = this.live ? (this.view.status?.parted ?? null) : null
+    return parted === 'rules' ? parted : (this.#serverWatch.change ?? parted)
+  })
+  readonly key = new NodeKey(this)
+  readonly agent = new RunningAgent(this)
+  readonly social = new SocialWatch(this)
+
+  readonly #environment: SessionEnvironment
+  readonly #fallback: FallbackView
+  #connection: Connection<NodeApi> | null = null
+  #rtc: RtcWire | null = null
+  /** A worker that was opened ahead of the next start. */
+  #preloadedWorker: Promise<NodeWorker> | null = null
+  /** The name that the last start requested. */
+  #requestedName: string | null = null
+  /** Incremented on every start and stop, so that results from a superseded start are ignored. */
+  #generation = 0
+  #wasSuspended = false
+  #isVisible = true
+  readonly #requests = new PendingRequests()
+  readonly #listeners = new Set<(update: Update) => void>()
+
+  constructor(environment: SessionEnvironment, fallback: FallbackView) {
+    this.#environment = environment
+    this.#fallback = fallback
+    this.#serverWatch = new ServerWatch(() => environment.bootstrap())
+  }
+
+  /** The running node's API, or null while this tab is not a node. */
+  get api(): NodeApi | null {
+    // Check the connection too, because an effect's teardown still sees the previous value of
+    // `live`.
+    return this.live && this.#connection !== null ? this.#connection.api : null
+  }
+
+  /**
+   * The node's API, available while the node is still starting. Most calls fail until it has
+   * started.
+   */
+  get startingApi(): NodeApi | null {
+    return this.#connection && this.#connection.api
+  }
+
+  async query<T>(request: (api: NodeApi) => Promise<T>): Promise<T | null> {
+    return this.api && this.#requests.wait(request(this.api))
+  }
+
+  async ask<T>(request: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>> {
+    return (await this.query(request)) ?? NOT_A_NODE
+  }
+
+  async submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
+    // A console caller may pass anything, including undefined.
+    const isForced = (intent as TransactionIntent | undefined)?.kind === 'reanchor'
+    const before = isForced ? await this.query(api => api.status()) : null
+    const result = await this.ask(api => api.submit(intent))
+    if (result.ok) this.lastIntent = intent
+    // A recovery checkpoint alone does not help while this tab's key is barred from voting, so
+    // restart the node and let the key vote again.
+    if (before !== null && isSilentAuthority(before) && this.live) {
+      await this.#stopNode()
+      await this.#start(++this.#generation, null, { reopenHeights: true })
+    }
+    return result
+  }
+
+  /** Drops all traffic to and from these peers. An empty list heals the partition. */
+  async cut(peerIds: string[]): Promise<void> {
+    await this.query(api => api.cut(peerIds))
+  }
+
+  /**
+   * Calls `listener` with every update from the node.
+   * @returns a function that unsubscribes
+   * @throws RangeError if there are already MAX_UPDATE_LISTENERS listeners
+   */
+  onUpdate(listener: (update: Update) => void): () => void {
+    if (this.#listeners.size >= MAX_UPDATE_LISTENERS) throw new RangeError(`Too many update listeners: the limit is ${MAX_UPDATE_LISTENERS}. Unsubscribe one before adding another.`)
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  /**
+   * The node's current or future role. A phone starts as a light node unless the user has chosen
+   * otherwise.
+   */
+  get role(): 'light' | 'full' {
+    return this.#environment.settings.role ?? (this.#environment.isSmallDevice ? 'light' : 'full')
+  }
+
+  /**
+   * Whether the network exists only in this browser, because there is no server and no room link.
+   */
+  get ownNetwork(): boolean {
+    return this.live && this.#environment.settings.room === null && this.server !== null && this.server.networkId === null
+  }
+
+  /** The start options for an extra node in this tab, or null while this tab is not a node. */
+  get extraNodeOptions(): StartOptions | null {
+    const networkId = this.view.status?.networkId
+    return networkId === undefined || this.server === null ? null : extraNodeStartOptions(this.#networkOptions(this.server), networkId, this.#environment.page)
+  }
+
+  /** Preloads the worker when the user is likely to join soon. */
+  prepare(): void {
+    if (this.phase !== 'simulation' || this.#preloadedWorker) return
+    const preloaded = (this.#preloadedWorker = this.#openWorker())
+    // Ignore a failure here. The real start opens a new worker and reports any error.
+    const discard = () => this.#preloadedWorker === preloaded && (this.#preloadedWorker = null)
+    preloaded.then(({ connection }) => connection.onFailure(discard), discard)
+  }
+
+  /**
+   * Starts a node in this tab.
+   * @param room the room from a link. If null, the node joins the last room, or else the server's
+   *   network, or else this origin's browser-only network.
+   * @param name the name to request for a new agent, or null to let the node choose
+   */
+  async join(room: Room | null = null, name: string | null = null): Promise<void> {
+    if (this.phase === 'starting' || this.live) return
+    if (room) this.#environment.settings.change(room.checkpoint ? { room, role: 'light' } : { room })
+    await this.#start(++this.#generation, name)
+  }
+
+  /**
+   * Joins as a new agent that is held only in memory. A stored agent is left untouched and is used
+   * again at the next start.
+   */
+  async joinTemporarily(): Promise<void> {
+    if (!this.blockedByStorage) return
+    this.#closeWorker()
+    await this.#start(++this.#generation, this.#requestedName, { temporary: true })
+  }
+
+  /** Starts the node with a passphrase-protected key. */
+  async unlock(passphrase: string): Promise<void> {
+    this.key.passphrase = passphrase
+    await this.join()
+  }
+
+  /**
+   * Erases the locked agent's key and chain and starts as a new agent, for a user who has lost the
+   * passphrase. The caller must confirm with the user first.
+   */
+  async forgetLocked(): Promise<void> {
+    const { locked } = this.key
+    if (locked === null || this.phase !== 'failed') return
+    this.key.passphrase = null
+    this.#environment.settings.change({ name: null })
+    await this.#start(++this.#generation, null, { forget: locked.publicKey })
+  }
+
+  /** Switches between light and full node. A running node restarts with the same identity. */
+  async changeRole(role: 'light' | 'full'): Promise<void> {
+    this.#environment.settings.change({ role })
+    if (this.live) await this.restart()
+  }
+
+  /** Stops the node and starts it again with the current transports and key. */
+  async restart(): Promise<void> {
+    await this.#stopNode()
+    await this.join()
+  }
+
+  /**
+   * Rejoins after this tab has diverged from its room.
+   * @param where `chain` stays in the same room and replaces this node's chain with the room's;
+   *   `room` joins the server's new room
+   */
+  async rejoin(where: 'chain' | 'room'): Promise<void> {
+    // Clear `network` so that no notice about the old room appears. A user who chose to switch has
+    // already seen one.
+    if (where === 'room') this.#environment.settings.change({ room: null, network: null })
+    await this.#stopNode()
+    await this.#start(++this.#generation, null, { afresh: where === 'chain' })
+  }
+
+  /** Rejoins the room's chain and resubmits this agent's discarded transfers. */
+  async rejoinAndResubmit(): Promise<void> {
+    if (this.resubmission === 'running') return
+    this.resubmission = 'running'
+    const history = await this.ask(api => api.ownHistory())
+    if (history.ok) await this.rejoin('chain')
+    this.resubmission = history.ok ? await this.ask(api => api.resubmit(history.value)) : history
+  }
+
+  /** Stops the node. Its identity and chain stay in storage. */
+  async stop(): Promise<void> {
+    this.key.passphrase = null
+    this.key.locked = null
+    this.#environment.settings.change({ wasNode: false, room: null })
+    await this.extras?.removeAll()
+    await this.#stopNode()
+    await this.#fallback.open()
+  }
+
+  async setVisible(visible: boolean): Promise<void> {
+    this.#isVisible = visible
+    this.extras?.setVisible(visible)
+    await this.query(api => api.setVisible(visible))
+  }
+
+  /** Sends a signed Leave when the tab closes, so that the other nodes do not wait for this one. */
+  async leave(): Promise<void> {
+    this.extras?.leaveAll()
+    await this.api?.leave()
+  }
+
+  /**
+   * Call this when the page enters the back/forward cache. It terminates the workers, because
+   * WebKit would freeze them in the middle of a database transaction and so block the next page
+   * that opens this agent.
+   */
+  suspend(): void {
+    this.#wasSuspended = this.phase === 'starting' || this.live
+    if (!this.#wasSuspended) return
+    this.#generation++
+    this.extras?.terminateAll()
+    this.#closeWorker()
+    this.phase = 'simulation'
+  }
+
+  /** Call this when the page returns from the back/forward cache. */
+  async resume(): Promise<void> {
+    if (this.#wasSuspended) await this.join()
+  }
+
+  async #start(
+    generation: number,
+    name: string | null,
+    { forget = null, afresh = false, temporary, reopenHeights }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights'>> = {}
+  ): Promise<void> {
+    this.#requestedName = name
+    this.failure = null
+    this.key.locked = null
+    this.phase = 'starting'
+    this.#enterStep('server')
+    try {
+      const bootstrapRequest = this.#environment.bootstrap()
+      // Avoid an unhandled rejection if the next step fails before this promise is awaited.
+      bootstrapRequest.catch(() => undefined)
+      // Load the worker while the bootstrap request is in flight.
+      const preloaded = this.#preloadedWorker
+      this.#preloadedWorker = null
+      const worker = await (preloaded ?? this.#openWorker())
+      this.agent.programs ??= await this.#environment.programs()
+      if (generation !== this.#generation) return closeNodeWorker(worker)
+      const api = this.#adoptWorker(generation, worker)
+      const subscribed = api.subscribe(update => this.#receive(generation, update))
+      const server = await bootstrapRequest
+      if (generation !== this.#generation) return
+      this.server = server
+      this.#enterStep('worker')
+      await subscribed
+      if (generation !== this.#generation) return
+      this.#enterStep('node')
+      const { passphrase } = this.key
+      const result = await api.start({
+        ...this.#networkOptions(server),
+        name,
+        role: this.role,
+        passphrase,
+        forget,
+        afresh,
+        temporary,
+        reopenHeights,
+        place: this.#environment.settings.place,
+        page: this.#environment.page
+      })
+      if (generation !== this.#generation) return
+      if (result.ok) return this.#onStarted(result.value, result.place)
+      if ('agent' in result) this.key.locked = result.agent
+      this.#fail(generation, result)
+    } catch (error) {
+      this.#fail(generation, { code: 'unexpected', message: messageOf(error) })
+    }
+  }
+
+  async #openWorker(): Promise<NodeWorker> {
+    const rtc = await this.#environment.rtcWire()
+    return { rtc, connection: this.#environment.backend.openNode(rtc?.port ?? null) }
+  }
+
+  #adoptWorker(generation: number, { connection, rtc }: NodeWorker): NodeApi {
+    this.#rtc = rtc
+    this.#connection = connection
+    this.view = new NodeState()
+    connection.onFailure(message => this.#fail(generation, { code: 'worker-failed', message: `The node's worker stopped: ${message}` }))
+    return connection.api
+  }
+
+  #networkOptions(server: Bootstrap) {
+    const options = networkOptions(this.#environment.settings, server, this.agent.programs?.peers ?? [])
+    if (this.#environment.page.hasWebRtc === false) options.transports.webrtc = false
+    return options
+  }
+
+  #enterStep(step: StartStep): void {
+    this.step = step
+    this.stepSince = Date.now()
+  }
+
+  #receive(generation: number, update: Update): void {
+    if (generation !== this.#generation) return
+    this.view.apply(update)
+    for (const listener of this.#listeners) listener(update)
+  }
+
+  #onStarted(status: Status, place: string | null = null): void {
+    this.view.status ??= status
+    this.phase = 'live'
+    // Request persistent storage now that there is data to lose. If the browser shows a prompt, the
+    // user has just pressed the join button and has the context for it.
+    void this.#environment.requestPersistence?.().catch(() => false)
+    this.#saveIdentity(status, place)
+    const onNewRoom = () => void this.#followIfNewcomer()
+    this.#serverWatch.start(() => this.#snapshot, onNewRoom)
+    this.#fallback.close()
+    this.social.resume()
+    this.agent.resume(status)
+    void this.key.refreshProtection()
+  }
+
+  /**
+   * Moves to the server's new room without asking if the old room never registered this tab, which
+   * then has nothing to lose.
+   */
+  async #followIfNewcomer(): Promise<void> {
+    // Query the node, because a hidden tab's view may predate its registration.
+    const status = await this.query(api => api.status())
+    if (status?.seat.registeredAt === null) await this.rejoin('room')
+  }
+
+  #saveIdentity({ name, networkId }: Status, place: string | null): void {
+    const { settings } = this.#environment
+    // An in-memory node holds no identity slot, and the tab must still find its stored agent after
+    // a reload.
+    settings.change({ wasNode: true, name, place: place ?? settings.place })
+    if (settings.room !== null || this.server?.networkId !== networkId || settings.network === networkId) return
+    settings.change({ network: networkId, earlier: settings.network })
+  }
+
+  /** The node's state for `ServerWatch`, or null if there is no server to watch. */
+  get #snapshot() {
+    const { info, peers, status, updatedAt } = this.view
+    const { room } = this.#environment.settings
+    if (status === null || this.server === null || (this.server.networkId === null && room === null)) return null
+    const ages = peers.flatMap(({ sinceS, transport }) => (transport === 'websocket' ? [sinceS] : []))
+    // A hidden tab gets no updates, so its view may show a connection that has since closed.
+    const linkedAt = ages.length === 0 || !this.#isVisible ? null : updatedAt - 1000 * Math.min(...ages)
+    return { networkId: status.networkId, linkedAt, knownRules: info?.knownRules ?? null, room }
+  }
+
+  #fail(generation: number, { code, message }: StartFailure): void {
+    if (generation !== this.#generation) return
+    this.failure = { code, message }
+    if (code.startsWith('checkpoint-')) this.#environment.settings.forgetCheckpoint()
+    this.phase = 'failed'
+    this.#closeWorker()
+    void this.#fallback.open()
+  }
+
+  async #stopNode(): Promise<void> {
+    this.#generation++
+    // A hung worker must not block the page, so it is terminated after the timeout. The store is
+    // crash-safe.
+    const timeout = new Promise(resolve => setTimeout(resolve, STOP_TIMEOUT_MS))
+    try {
+      await Promise.race([this.#connection?.api.stop(), timeout])
+    } finally {
+      this.#closeWorker()
+      this.phase = 'simulation'
+    }
+  }
+
+  #closeWorker(): void {
+    this.#serverWatch.stop()
+    this.#requests.cancelAll()
+    if (this.#connection !== null) closeNodeWorker({ connection: this.#connection, rtc: this.#rtc })
+    this.#connection = this.#rtc = null
+  }
+}
+
+function closeNodeWorker({ connection, rtc }: NodeWorker): void {
+  connection.close()
+  rtc?.stop()
+}

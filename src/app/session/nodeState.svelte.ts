@@ -1,0 +1,143 @@
+/**
+ * Holds the UI's read-only copy of one node's state. Each slice from the bridge is a raw Svelte
+ * state that is replaced as a whole when an update arrives.
+ */
+import type { SocialView } from '../../bridge/alliances'
+import type {
+  AgentRunView,
+  AgentView,
+  BlockView,
+  ChainView,
+  EventView,
+  FamilyRules,
+  Hex,
+  MiningStatus,
+  NodeInfoView,
+  PeerView,
+  MessagePulse,
+  RoundView,
+  Status,
+  StorageView,
+  Update
+} from '../../bridge/views'
+import type { ProposerRanking } from '../features/chain/proposerRanking'
+import { reuseUnchangedRows } from './reuseRows'
+import { avatarAt, fallbackAvatar } from '../ui/avatars/avatars'
+import type { Avatar } from '../ui/avatars/avatars'
+import { batchChange } from '../ui/motion'
+
+/**
+ * Events retained for the feed. This covers about an hour in a quiet room and still scrolls well on
+ * a phone.
+ */
+export const MAX_EVENTS = 200
+/**
+ * Proposer rankings cached for the "Why?" panel. This covers the block strip and the newest part of
+ * the tree.
+ */
+export const MAX_CACHED_RANKINGS = 64
+
+export type MessageListener = (messages: readonly MessagePulse[], dropped: number) => void
+
+export class NodeState {
+  status = $state.raw<Status | null>(null)
+  chain = $state.raw<ChainView | null>(null)
+  round = $state.raw<RoundView | null>(null)
+  agents = $state.raw<AgentView[]>([])
+  peers = $state.raw<PeerView[]>([])
+  storage = $state.raw<StorageView | null>(null)
+  info = $state.raw<NodeInfoView | null>(null)
+  mining = $state.raw<MiningStatus | null>(null)
+  social = $state.raw<SocialView | null>(null)
+  agent = $state.raw<AgentRunView | null>(null)
+  /** The latest MAX_EVENTS events, oldest first. */
+  events = $state.raw<EventView[]>([])
+  /**
+   * The proposer ranking by height, as last seen during each round. Holds at most
+   * MAX_CACHED_RANKINGS heights.
+   */
+  rankings = $state.raw<ReadonlyMap<number, ProposerRanking>>(new Map())
+  /** When the last update arrived (Unix time in milliseconds), or 0 before the first update. */
+  updatedAt = $state(0)
+  /** When a peer was last connected (Unix time in milliseconds), or 0 if none has connected yet. */
+  lastPeerAt = $state(0)
+
+  readonly names = $derived(new Map<Hex, string>(this.agents.map(a => [a.publicKey, a.name])))
+  readonly #agentIndexes = $derived(new Map<Hex, number>(this.agents.map((agent, index) => [agent.publicKey, index])))
+  readonly me = $derived(this.agents.find(a => a.mine) ?? null)
+  /**
+   * The other agents that can receive a transaction, including online light nodes that do not vote.
+   */
+  readonly others = $derived(this.agents.filter(({ mine, status, online }) => !mine && (status === 'active' || online)))
+  /** The rules currently in force, as the default for views that do not carry their own rules. */
+  readonly rules = $derived<FamilyRules>({ family: this.status?.family ?? '', mode: this.status?.mode ?? '' })
+  readonly blocks = $derived(new Map<Hex, BlockView>(this.chain?.blocks.map(b => [b.hash, b]) ?? []))
+
+  readonly #messageListeners = new Set<MessageListener>()
+
+  avatarOf(publicKey: Hex): Avatar {
+    // If this node is not registered yet, assume that it will get the next index.
+    const index = this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
+    return index === undefined ? fallbackAvatar(publicKey) : avatarAt(index)
+  }
+
+  /** Returns the time in milliseconds on the clock that `round.startAt` and message events use. */
+  now(): number {
+    return Date.now()
+  }
+
+  /** How fast the `now()` clock runs relative to real time. */
+  get speed(): number {
+    return 1
+  }
+
+  apply(update: Update): void {
+    batchChange(() => this.#applyNow(update))
+  }
+
+  #applyNow(update: Update): void {
+    const { status, chain, round, agents, peers, storage, info, mining, social, agent } = update.slices
+    this.updatedAt = Date.now()
+    // An idle node sends no updates, so peers that this update removes were connected until now.
+    if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
+    if (status) this.status = status
+    if (chain) this.chain = { ...chain, blocks: reuseUnchangedRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
+    if (round !== undefined) this.#setRound(round)
+    if (agents) this.agents = reuseUnchangedRows(this.agents, agents, a => a.publicKey)
+    if (peers) this.peers = reuseUnchangedRows(this.peers, peers, p => p.peerId)
+    if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
+    if (storage) this.storage = storage
+    if (info) this.info = info
+    if (mining) this.mining = mining
+    if (social) this.social = social
+    if (agent) this.agent = agent
+    if (update.events.length > 0) this.events = [...this.events, ...update.events].slice(-MAX_EVENTS)
+    if (update.pulses.length > 0) for (const listener of this.#messageListeners) listener(update.pulses, update.droppedPulses)
+  }
+
+  /**
+   * Passes message events to the listener as they arrive. They are drawn once and not stored.
+   * @returns a function that unsubscribes
+   */
+  onMessages(listener: MessageListener): () => void {
+    this.#messageListeners.add(listener)
+    return () => this.#messageListeners.delete(listener)
+  }
+
+  #setRound(round: RoundView | null): void {
+    this.round = round
+    if (round && round.candidates.length > 0) this.cacheRanking(round.height, { rules: round.rules, candidates: round.candidates })
+  }
+
+  /**
+   * Caches the proposer ranking of a height. Screens call this to add rankings of earlier rounds
+   * that they have fetched.
+   */
+  cacheRanking(height: number, ranking: ProposerRanking): void {
+    const rankings = new Map(this.rankings)
+    rankings.delete(height)
+    rankings.set(height, ranking)
+    while (rankings.size > MAX_CACHED_RANKINGS) rankings.delete(rankings.keys().next().value!)
+    this.rankings = rankings
+  }
+}

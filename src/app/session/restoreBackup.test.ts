@@ -1,0 +1,64 @@
+/**
+ * Tests restoring a node through the page's session and a real `NodeService`, with no worker in
+ * between.
+ */
+import 'fake-indexeddb/auto'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { NO_SERVER } from './bootstrap'
+import { AgentPrograms } from './node/agentPrograms'
+import { TabNode } from './node/tabNode.svelte'
+import { Settings } from './settings.svelte'
+import { fakeStorage } from '../testing/fakeStorage'
+import { exportNode } from '../../node/storage/nodeFile'
+import { storedIdentity } from '../../node/storage/storedIdentity'
+import { NodeService } from '../../tab/nodeService'
+import { openSlotStore } from '../../tab/storage/openStore'
+
+const POLL = { timeout: scaledTimeout(45_000), interval: 100 }
+
+function newTab() {
+  const storage = fakeStorage()
+  const environment = {
+    backend: { openNode: () => ({ api: new NodeService(Promise.resolve(null)), onFailure: () => undefined, close: () => undefined }) },
+    bootstrap: async () => NO_SERVER,
+    rtcWire: async () => null,
+    programs: async () => new AgentPrograms(storage),
+    page: { secureContext: true, origin: 'http://localhost' },
+    settings: new Settings(storage, '')
+  }
+  return new TabNode(environment, { open: async () => undefined, close: () => undefined })
+}
+
+/** Earlier releases exported only the height up to which the key had signed, without its votes. */
+async function oldMidBlockExport(networkId) {
+  const { store, slot } = await openSlotStore(networkId)
+  const { final } = await store.load()
+  await store.replaceIdentity(await storedIdentity(store), { height: final.height + 1, promises: 99 })
+  const file = await exportNode(store, { kind: 'plain' })
+  await store.erase()
+  await store.close()
+  await slot.release()
+  return file.value
+}
+
+it('continues from an old mid-block export after a forced restart', { tags: 'slow', timeout: scaledTimeout(120_000) }, async () => {
+  vi.stubGlobal('navigator', {})
+  vi.stubGlobal('__APP_VERSION__', 'test')
+  const tab = newTab()
+  onTestFinished(() => tab.stop())
+  const status = () => tab.api.status()
+  await tab.join()
+  expect(tab.failure).toBeNull()
+  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(0)
+  const { networkId, publicKey } = await status()
+  await tab.stop()
+
+  const imported = await new NodeService(Promise.resolve(null)).importNode(await oldMidBlockExport(networkId), null)
+  await tab.join()
+  await expect.poll(async () => (await status()).paused, POLL).not.toBeNull()
+  expect(await status()).toMatchObject({ publicKey, finalHeight: imported.value.finalHeight })
+
+  expect(await tab.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
+  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(imported.value.finalHeight + 1)
+})

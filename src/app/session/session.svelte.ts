@@ -1,0 +1,70 @@
+/** Holds what the screens show: the simulation or, once it is running, this tab's own node. */
+import type { Result } from '../../bridge/api'
+import type { BlockAudit } from '../../bridge/audit'
+import type { Backend } from '../../bridge/client'
+import type { BlockDetail } from '../../bridge/views'
+import { NOT_A_NODE } from './node/nodeClient'
+import { TabNode } from './node/tabNode.svelte'
+import type { NodeState } from './nodeState.svelte'
+import type { Settings } from './settings.svelte'
+import type { SimState } from './simulation/simState.svelte'
+import { Simulation } from './simulation/simulation.svelte'
+import type { SessionEnvironment } from './environment'
+
+export class Session {
+  readonly settings: Settings
+  /** Lets a screen open a worker of its own. */
+  readonly backend: Backend
+  readonly simulation: Simulation
+  readonly tab: TabNode
+  readonly live = $derived.by(() => this.tab.live)
+  readonly view = $derived.by<NodeState>(() => (this.live ? this.node : this.sim))
+  /**
+   * Whether a full node is running. Only a full node has the chain state, which includes memes and
+   * alliances. This is derived here because the status changes several times a second, and effects
+   * that read it directly would re-run each time.
+   */
+  readonly full = $derived.by(() => this.live && this.view.status?.role !== 'light')
+
+  constructor(environment: SessionEnvironment) {
+    this.settings = environment.settings
+    this.backend = environment.backend
+    this.simulation = new Simulation(environment)
+    this.tab = new TabNode(environment, this.simulation)
+  }
+
+  /** The state of this tab's node. */
+  get node(): NodeState {
+    return this.tab.view
+  }
+
+  /** The state of the simulation. */
+  get sim(): SimState {
+    return this.simulation.view
+  }
+
+  /**
+   * Returns a block of the chain that this tab shows. An unknown hash is also looked up in the
+   * simulation, because the user may have followed a link from the practice room.
+   */
+  async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
+    const found = await (this.#source?.block(heightOrHash) ?? NOT_A_NODE)
+    const simulationApi = this.tab.api === null || typeof heightOrHash === 'number' ? null : this.simulation.api
+    if (found.ok || simulationApi === null) return found
+    const simulated = await simulationApi.block(heightOrHash)
+    return simulated.ok ? simulated : found
+  }
+
+  /** Returns the state changes that a block made. */
+  async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
+    return this.#source?.audit(heightOrHash) ?? NOT_A_NODE
+  }
+
+  get #source() {
+    return this.tab.api ?? this.simulation.api
+  }
+
+  async setVisible(visible: boolean): Promise<void> {
+    await Promise.all([this.tab.setVisible(visible), this.simulation.setVisible(visible)])
+  }
+}

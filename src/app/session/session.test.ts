@@ -1,0 +1,348 @@
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { FamilyRules } from '../../bridge/views'
+import { NO_SERVER, type Bootstrap } from './bootstrap'
+import { createConsoleApi } from './consoleApi'
+import { FakeWorkers } from '../testing/fakeBackend'
+import { fakeStorage } from '../testing/fakeStorage'
+import { AgentPrograms } from './node/agentPrograms'
+import { MAX_EVENTS, NodeState, MAX_CACHED_RANKINGS } from './nodeState.svelte'
+import { MAX_UPDATE_LISTENERS } from './node/tabNode.svelte'
+import { Session } from './session.svelte'
+import { Settings } from './settings.svelte'
+import { DEFAULT_RULES, rulesFromQuery, seedFromQuery, simulationQuery } from './simulation/simState.svelte'
+
+const SERVER: Bootstrap = { networkId: 'aa'.repeat(32), genesis: '0102', relays: ['/server'], iceServers: [] }
+
+let workers: FakeWorkers
+let storage: ReturnType<typeof fakeStorage>
+const loadSettings = (search = '') => new Settings(storage, search)
+
+function session(server: Bootstrap = SERVER, search = '', rules: FamilyRules | null = null, rtcWire: () => Promise<null> = async () => null): Session {
+  return new Session({
+    backend: workers.backend(),
+    bootstrap: async () => server,
+    rtcWire,
+    programs: async () => new AgentPrograms(storage),
+    requestPersistence: null,
+    page: { secureContext: true, origin: 'http://host' },
+    settings: loadSettings(search),
+    isSmallDevice: false,
+    seed: 0x7f3,
+    rules
+  })
+}
+
+beforeEach(() => {
+  workers = new FakeWorkers()
+  storage = fakeStorage()
+})
+
+describe('starting and stopping the tab’s node', () => {
+  it('shows the simulation before joining and the live node afterwards', async () => {
+    const page = session()
+    await page.simulation.open()
+    expect(page.sim.nodes).toHaveLength(5)
+    expect(page.view).toBe(page.sim)
+    await page.tab.join()
+    expect(page.tab.phase).toBe('live')
+    expect(page.view).toBe(page.node)
+    expect(page.view.agents).toHaveLength(6)
+  })
+
+  it('joins the server’s network with its genesis and relays', async () => {
+    await session().tab.join()
+    expect(workers.options).toMatchObject({
+      networkId: SERVER.networkId,
+      genesis: SERVER.genesis,
+      relays: ['/server'],
+      name: null,
+      page: { secureContext: true, origin: 'http://host' }
+    })
+  })
+
+  it('passes no network id or genesis when there is no server', async () => {
+    await session(NO_SERVER).tab.join()
+    expect(workers.options).toMatchObject({ networkId: null, genesis: null, relays: [] })
+  })
+
+  it('joins the room in a link, tries its relays first and does not use another network’s genesis', async () => {
+    const room = { networkId: 'bb'.repeat(32), relays: ['/room'] }
+    await session().tab.join(room, 'Moth-42')
+    expect(workers.options).toMatchObject({ networkId: room.networkId, genesis: null, relays: ['/room', '/server'], name: 'Moth-42' })
+  })
+
+  it('starts as a light node from a link’s checkpoint, also after a reload, until the checkpoint is discarded', async () => {
+    const checkpoint = { height: 33, hash: 'cc'.repeat(32) }
+    const page = session()
+    await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint })
+    expect(workers.options).toMatchObject({ checkpoint, role: 'light' })
+    const after = session()
+    await after.tab.join()
+    expect(workers.options).toMatchObject({ checkpoint, role: 'light' })
+    after.settings.forgetCheckpoint()
+    await after.tab.restart()
+    expect(workers.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
+  })
+
+  it('discards a checkpoint that contradicts the stored chain after one failed start', async () => {
+    workers.startFailure = { ok: false, code: 'checkpoint-contradicts', message: 'two chains' }
+    const page = session()
+    await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint: { height: 33, hash: 'cc'.repeat(32) } })
+    expect(page.tab).toMatchObject({ phase: 'failed', failure: { code: 'checkpoint-contradicts' } })
+    workers.startFailure = null
+    await page.tab.join()
+    expect(workers.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
+  })
+
+  it('rejoins the same room under the same name after a reload', async () => {
+    await session().tab.join({ networkId: 'bb'.repeat(32), relays: ['/room'] })
+    expect(loadSettings()).toMatchObject({ wasNode: true, name: workers.live.status().name, room: { networkId: 'bb'.repeat(32), relays: ['/room'] } })
+    await session().tab.join()
+    expect(workers.options?.networkId).toBe('bb'.repeat(32))
+  })
+
+  it('fails with a message instead of hanging when a module cannot be loaded', async () => {
+    const page = session(SERVER, '', null, () => Promise.reject(new TypeError('Failed to fetch dynamically imported module')))
+    await page.tab.join()
+    expect(page.tab.phase).toBe('failed')
+    expect(page.tab.failure?.message).toContain('Failed to fetch')
+  })
+
+  it('reports a failed start, keeps showing the simulation and can retry', async () => {
+    workers.startFailure = { ok: false, code: 'denied', message: 'Storage is denied. Allow it and try again.' }
+    const page = session()
+    await page.simulation.open()
+    await page.tab.join()
+    expect(page.tab.phase).toBe('failed')
+    expect(page.tab.failure?.message).toBe('Storage is denied. Allow it and try again.')
+    expect(page.view).toBe(page.sim)
+    expect(page.settings.wasNode).toBe(false)
+    workers.startFailure = null
+    await page.tab.join()
+    expect(page.tab.phase).toBe('live')
+  })
+
+  it('returns to the simulation when stopped and does not rejoin on the next visit', async () => {
+    const page = session()
+    await page.tab.join()
+    await page.tab.stop()
+    expect(page.tab.phase).toBe('simulation')
+    expect(page.tab.api).toBeNull()
+    expect(loadSettings().wasNode).toBe(false)
+    expect(page.sim.nodes).toHaveLength(5)
+  })
+
+  it('resolves pending requests with not-a-node when the node stops', async () => {
+    const page = session()
+    await page.tab.join()
+    const pending = page.tab.ask(() => new Promise<never>(() => undefined))
+    await page.tab.stop()
+    expect(await pending).toMatchObject({ ok: false, code: 'not-a-node' })
+  })
+
+  it('requests the social slice while any screen watches it, even from a node that starts later', async () => {
+    const page = session()
+    const [first, second] = [page.tab.social.subscribe(), page.tab.social.subscribe()]
+    await page.tab.join()
+    expect(workers.socialWatched).toBe(true)
+    first()
+    expect(workers.socialWatched).toBe(true)
+    second()
+    expect(workers.socialWatched).toBe(false)
+  })
+
+  it('prefers the transports in the URL to the stored ones', async () => {
+    const page = session(SERVER, '?transports=relay')
+    await page.tab.join()
+    expect(workers.options?.transports).toEqual({ tab: false, webrtc: false, relay: true })
+  })
+})
+
+describe('the simulation’s family', () => {
+  const LEADER = { family: 'midnight', mode: 'leader' }
+  const SPACE = { family: 'spacetime', mode: 'space' }
+
+  it('defaults to midnight', async () => {
+    const page = session()
+    await page.simulation.open()
+    expect(workers.simStarts).toHaveLength(1)
+    expect(workers.simStarts[0]).toMatchObject({ ...DEFAULT_RULES, seed: 0x7f3 })
+  })
+
+  it('restarts the simulation with the same seed when changed, and is stored', async () => {
+    const page = session()
+    await page.simulation.open()
+    const before = page.sim
+    await page.simulation.changeRules(SPACE)
+    expect(workers.simStarts.at(-1)).toMatchObject({ ...SPACE, seed: 0x7f3 })
+    expect(page.sim).not.toBe(before)
+    expect(page.sim.rules).toEqual(SPACE)
+    expect(loadSettings().simulated).toEqual(SPACE)
+    const next = session()
+    await next.simulation.open()
+    expect(workers.simStarts.at(-1)).toMatchObject(SPACE)
+  })
+
+  it('keeps the old view until the new simulation is ready, and applies only the last choice', async () => {
+    const page = session()
+    await page.simulation.open()
+    const before = page.sim
+    const choices = [page.simulation.changeRules(SPACE), page.simulation.changeRules(LEADER)]
+    expect(page.sim).toBe(before)
+    expect(page.simulation.rules).toEqual(LEADER)
+    await Promise.all(choices)
+    expect(page.sim.rules).toEqual(LEADER)
+    expect(page.simulation.failure).toBeNull()
+  })
+
+  it('is taken from the URL in preference to the stored choice, without overwriting it', async () => {
+    storage.items.set('quorumble.settings', JSON.stringify({ simulated: SPACE }))
+    const page = session(SERVER, '', rulesFromQuery('?seed=7f3&family=midnight&mode=leader'))
+    await page.simulation.open()
+    expect(workers.simStarts.at(-1)).toMatchObject(LEADER)
+    expect(loadSettings().simulated).toEqual(SPACE)
+  })
+
+  it('falls back to the default if the stored family no longer exists', async () => {
+    storage.items.set('quorumble.settings', JSON.stringify({ simulated: { family: 'yesterday', mode: '' } }))
+    const page = session()
+    await page.simulation.open()
+    expect(workers.simStarts.map(({ family }) => family)).toEqual(['yesterday', 'midnight'])
+    expect(page.sim.nodes).toHaveLength(5)
+    expect(page.simulation.failure).toBeNull()
+    expect(loadSettings().simulated).toBeNull()
+  })
+
+  it('uses its default mode if the URL names none', async () => {
+    const page = session(SERVER, '', rulesFromQuery('?family=tomorrow'))
+    await page.simulation.open()
+    expect(workers.simStarts[0]).not.toHaveProperty('mode')
+    expect(page.sim.rules).toEqual({ family: 'tomorrow', mode: 'byLot' })
+  })
+
+  it('round-trips through a simulation link', () => {
+    const query = simulationQuery(0x7f3, LEADER)
+    expect([seedFromQuery(query), rulesFromQuery(query)]).toEqual([0x7f3, LEADER])
+    expect(rulesFromQuery('?seed=7f3')).toBeNull()
+  })
+})
+
+describe('window.quorumble', () => {
+  it('returns a null status before joining and the node’s status afterwards', async () => {
+    const page = session()
+    const api = createConsoleApi(page)
+    expect(await api.status()).toBeNull()
+    expect(await api.submit({ kind: 'leave' })).toMatchObject({ ok: false, code: 'not-a-node' })
+    expect((await api.join())?.name).toBe(workers.live.status().name)
+    expect(await api.block(3)).toMatchObject({ ok: true, value: { height: 3 } })
+    await api.cut(['peer'])
+    expect(workers.cuts).toEqual([['peer']])
+  })
+
+  it('delivers every update to a subscriber until it unsubscribes', async () => {
+    const page = session()
+    await page.simulation.open()
+    await page.tab.join()
+    const listener = vi.fn()
+    const stop = createConsoleApi(page).subscribe(listener)
+    workers.push()
+    expect(listener).toHaveBeenCalledOnce()
+    expect(listener.mock.calls[0]![0].slices.status.name).toBe(workers.live.status().name)
+    stop()
+    workers.push()
+    expect(listener).toHaveBeenCalledOnce()
+  })
+
+  it('throws when the listener limit is exceeded', () => {
+    const api = createConsoleApi(session())
+    for (let i = 0; i < MAX_UPDATE_LISTENERS; i++) api.subscribe(() => undefined)
+    expect(() => api.subscribe(() => undefined)).toThrow(RangeError)
+  })
+
+  it('lists every command in its help', () => {
+    const api = createConsoleApi(session())
+    for (const name of Object.keys(api).filter(key => key !== 'help')) expect(api.help()).toContain(`quorumble.${name}(`)
+  })
+})
+
+describe('NodeState', () => {
+  const update = { version: 1, slices: {}, events: [], pulses: [], droppedPulses: 0 }
+
+  it('replaces only the slices in an update and reuses unchanged rows', () => {
+    const state = new NodeState()
+    state.apply({ ...update, slices: workers.live.slices(5) })
+    const [agents, blocks] = [state.agents, state.chain!.blocks]
+    state.apply({ ...update, slices: { chain: workers.live.slices(6).chain } })
+    expect(state.agents).toBe(agents)
+    expect(state.chain!.headHeight).toBe(6)
+    expect(state.chain!.blocks[0]).toBe(blocks[0])
+  })
+
+  it('caches at most MAX_CACHED_RANKINGS proposer rankings', () => {
+    const state = new NodeState()
+    for (let height = 1; height <= MAX_CACHED_RANKINGS + 10; height++) state.apply({ ...update, slices: { round: workers.live.round(height) } })
+    expect(state.rankings.size).toBe(MAX_CACHED_RANKINGS)
+    expect(state.rankings.has(10)).toBe(false)
+    expect(state.rankings.get(11)?.candidates).toHaveLength(6)
+    expect(state.rankings.get(11)?.rules).toEqual(workers.live.rules)
+  })
+
+  it('retains only the newest MAX_EVENTS events', () => {
+    const state = new NodeState()
+    const events = Array.from({ length: MAX_EVENTS + 50 }, (_, i) => ({
+      seq: i,
+      at: 0,
+      kind: 'peer' as const,
+      text: '',
+      height: null,
+      hash: null,
+      agents: []
+    }))
+    state.apply({ ...update, events })
+    expect(state.events).toHaveLength(MAX_EVENTS)
+    expect(state.events.at(-1)!.seq).toBe(MAX_EVENTS + 49)
+  })
+})
+
+describe('Settings', () => {
+  it('falls back to the defaults for malformed stored data', () => {
+    for (const malformed of ['', '{', 'null', '7', '{"theme":"pink","wasNode":"yes","room":{"networkId":1},"simulated":{"family":7},"transports":null}']) {
+      storage.items.set('quorumble.settings', malformed)
+      expect(loadSettings()).toMatchObject({ theme: 'auto', wasNode: false, room: null, simulated: null, transports: { tab: true, webrtc: true, relay: true } })
+    }
+  })
+
+  it('works when storage is denied', () => {
+    const settings = new Settings(null, '')
+    settings.change({ theme: 'dark' })
+    expect(settings.theme).toBe('dark')
+  })
+})
+
+describe('seedOf', () => {
+  it('parses a hexadecimal seed and otherwise picks a random one', () => {
+    expect(seedFromQuery('?seed=7f3')).toBe(0x7f3)
+    expect(seedFromQuery('?seed=zz')).toBeLessThan(2 ** 32)
+  })
+})
+
+it.each([
+  ['follows the server to a new room if it is not registered', null, 'bb'],
+  ['stays in its room if it was registered while hidden', 3, 'aa']
+])('a hidden tab with a stale view of its server connection %s', async (_, registeredLater, expected) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const server = { ...SERVER }
+  const [status, slices] = [workers.live.status(), workers.live.slices()]
+  let registeredAt = null
+  workers.live.status = () => ({ ...status, networkId: server.networkId, seat: { ...status.seat, registeredAt } })
+  workers.live.slices = () => ({ ...slices, status: workers.live.status(), peers: [{ ...slices.peers[0], transport: 'websocket' }] })
+  const { tab } = session(server)
+  await tab.join()
+  await tab.setVisible(false)
+  registeredAt = registeredLater
+  server.networkId = 'bb'.repeat(32)
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(workers.options.networkId).toBe(expected.repeat(32))
+  await tab.stop()
+})

@@ -1,0 +1,177 @@
+/** Stores the user's preferences and what this tab needs to resume its node after a reload. */
+import type { Checkpoint, FamilyRules } from '../../bridge/views'
+import { loadFields, saveFields, onStorageChange } from './browserStorage'
+
+export type Theme = 'auto' | 'light' | 'dark'
+export interface Transports {
+  tab: boolean
+  webrtc: boolean
+  relay: boolean
+}
+/** The room last joined through a link, stored so that a reload returns to it. */
+export interface Room {
+  networkId: string
+  relays: string[]
+  /**
+   * The link's trusted checkpoint, stored so that a reload starts from it again. Without one, the
+   * node starts from genesis.
+   */
+  checkpoint?: Checkpoint | null
+}
+
+interface Stored {
+  theme: Theme
+  /**
+   * Whether this browser ran a node last time. If so, the node starts automatically on the next
+   * visit.
+   */
+  wasNode: boolean
+  room: Room | null
+  /** The id of the server's network at the last visit. */
+  network: string | null
+  /**
+   * The id of the server's previous network, until the user has been told that its key and chain
+   * are still stored.
+   */
+  earlier: string | null
+  /**
+   * The name of the last agent, so that the Room screen can show which name the user will join
+   * under.
+   */
+  name: string | null
+  /** The family and mode chosen for the simulation, or null if the user has never chosen. */
+  simulated: FamilyRules | null
+  transports: Transports
+  /** The role that the user chose, or null to choose by device. */
+  role: 'light' | 'full' | null
+  /** Whether single-key shortcuts are enabled. WCAG 2.1.4 requires a way to turn them off. */
+  shortcuts: boolean
+  /** Whether chain events are announced in the live region. */
+  announcements: boolean
+  /** Whether the first-agent guide is open. */
+  guided: boolean
+  /** The identity slot that this tab holds, as reported when its node started. */
+  place: string | null
+}
+
+const STORAGE_KEY = 'quorumble.settings'
+const DEFAULTS: Stored = {
+  theme: 'auto',
+  wasNode: false,
+  room: null,
+  network: null,
+  earlier: null,
+  name: null,
+  simulated: null,
+  transports: { tab: true, webrtc: true, relay: true },
+  role: null,
+  shortcuts: true,
+  announcements: true,
+  guided: false,
+  place: null
+}
+/**
+ * Settings that belong to one tab. A reload restores them regardless of what other tabs have
+ * changed, and a new tab starts with the values written last.
+ */
+const PER_TAB_KEYS = ['wasNode', 'room', 'name', 'transports', 'role', 'place'] as const
+/** Settings that all tabs share. */
+const SHARED_KEYS = ['theme', 'shortcuts', 'announcements', 'guided'] as const
+
+const pick = (from: object, names: readonly string[]): object => Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)))
+
+export class Settings {
+  theme = $state<Theme>(DEFAULTS.theme)
+  wasNode = $state(DEFAULTS.wasNode)
+  room = $state.raw<Room | null>(DEFAULTS.room)
+  network: string | null = DEFAULTS.network
+  earlier = $state<string | null>(DEFAULTS.earlier)
+  name = $state<string | null>(DEFAULTS.name)
+  simulated = $state.raw<FamilyRules | null>(DEFAULTS.simulated)
+  transports = $state.raw<Transports>(DEFAULTS.transports)
+  role = $state<'light' | 'full' | null>(DEFAULTS.role)
+  shortcuts = $state(DEFAULTS.shortcuts)
+  announcements = $state(DEFAULTS.announcements)
+  guided = $state(DEFAULTS.guided)
+  place: string | null = DEFAULTS.place
+  readonly #storage: Storage | null
+  readonly #tabStorage: Storage | null
+
+  /**
+   * @param storage `localStorage`, or null if access is denied
+   * @param search `location.search`; `?transports=tab,relay` and `?role=light` override the stored
+   *   values
+   * @param tab `sessionStorage`, or null if access is denied
+   */
+  constructor(storage: Storage | null, search: string, tab: Storage | null = null) {
+    this.#storage = storage
+    this.#tabStorage = tab
+    const stored = parseSettings({ ...loadFields(storage, STORAGE_KEY), ...pick(loadFields(tab, STORAGE_KEY), PER_TAB_KEYS) })
+    onStorageChange(STORAGE_KEY, () => Object.assign(this, pick(parseSettings(loadFields(storage, STORAGE_KEY)), SHARED_KEYS)))
+    Object.assign(this, stored)
+    this.transports = transportsFromQuery(search) ?? stored.transports
+    this.role = parseRole(new URLSearchParams(search).get('role')) ?? stored.role
+  }
+
+  /** Applies the changes and persists them. */
+  change(changes: Partial<Stored>): void {
+    Object.assign(this, changes)
+    saveFields(this.#storage, STORAGE_KEY, { ...changes, place: undefined })
+    saveFields(this.#tabStorage, STORAGE_KEY, pick(changes, PER_TAB_KEYS))
+  }
+
+  /**
+   * Discards the link's checkpoint. From the next start, verification begins at genesis or at the
+   * start of this tab's stored chain.
+   */
+  forgetCheckpoint(): void {
+    if (this.room) this.change({ room: { ...this.room, checkpoint: null } })
+  }
+}
+
+/** Validates every field and uses the default for those that are missing or invalid. */
+function parseSettings(raw: Record<string, unknown>): Stored {
+  const flag = (name: 'wasNode' | 'shortcuts' | 'announcements' | 'guided') => (typeof raw[name] === 'boolean' ? raw[name] : DEFAULTS[name])
+  const theme = (['auto', 'light', 'dark'] as const).find(t => t === raw.theme) ?? DEFAULTS.theme
+  const transports = (raw.transports ?? {}) as Partial<Transports>
+  return {
+    theme,
+    wasNode: flag('wasNode'),
+    room: parseRoom(raw.room),
+    network: stringOrNull(raw.network),
+    earlier: stringOrNull(raw.earlier),
+    name: stringOrNull(raw.name),
+    simulated: parseRules(raw.simulated),
+    transports: { tab: transports.tab !== false, webrtc: transports.webrtc !== false, relay: transports.relay !== false },
+    role: parseRole(raw.role),
+    shortcuts: flag('shortcuts'),
+    announcements: flag('announcements'),
+    guided: flag('guided'),
+    place: stringOrNull(raw.place)
+  }
+}
+
+const stringOrNull = (raw: unknown): string | null => (typeof raw === 'string' ? raw : null)
+
+function parseRole(raw: unknown): 'light' | 'full' | null {
+  return raw === 'light' || raw === 'full' ? raw : null
+}
+
+function parseRoom(raw: unknown): Room | null {
+  const room = raw as Partial<Room> | null | undefined
+  if (typeof room?.networkId !== 'string' || !Array.isArray(room.relays)) return null
+  // The checkpoint is not validated here. The node rejects an invalid checkpoint when it starts.
+  const { networkId, relays, checkpoint = null } = room
+  return { networkId, relays: relays.filter(relay => typeof relay === 'string'), checkpoint }
+}
+
+/** Checks only the shape. The simulator decides whether the family exists. */
+function parseRules(raw: unknown): FamilyRules | null {
+  const rules = raw as Partial<FamilyRules> | null | undefined
+  return typeof rules?.family === 'string' && typeof rules.mode === 'string' ? { family: rules.family, mode: rules.mode } : null
+}
+
+function transportsFromQuery(search: string): Transports | null {
+  const named = new URLSearchParams(search).get('transports')?.split(',')
+  return named ? { tab: named.includes('tab'), webrtc: named.includes('webrtc'), relay: named.includes('relay') } : null
+}

@@ -1,0 +1,164 @@
+<script lang="ts">
+  import { conditionText as text } from '../i18n/conditions'
+  import { pauseText } from '../i18n/pause'
+  import { whyText } from '../i18n/why'
+  import { useApp } from './appContext'
+  import { absentAuthority, presentAndMissing } from '../features/room/governance'
+  import { conditionOf, type Condition } from './nodeCondition'
+  import { missingInPause } from '../features/room/pauseDetection'
+  import { remediesFor, type Remedy } from './remedies'
+  import WhyButton from '../features/why/WhyButton.svelte'
+
+  /**
+   * Shows the live node's most important problem, with buttons for any remedies. Storage problems
+   * appear only on the screens of the "You" section.
+   */
+  const { session, clock, overlay, router } = useApp()
+  /** The screens of the "You" section. */
+  const YOU_SCREENS = new Set(['agent', 'alliances', 'miner', 'node'])
+  /** The conditions that the "Why?" panel for the room explains. */
+  const ROOM_CONDITIONS = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
+  let browserOnline = $state(navigator.onLine)
+
+  const condition = $derived.by((): Condition => {
+    const { status, agents, chain, peers, storage, info, lastPeerAt } = session.node
+    if (!session.live || !status || session.tab.divergence !== null) return { kind: 'fine' }
+    const lonelyMs = lastPeerAt === 0 ? 0 : Math.max(0, clock.seconds - lastPeerAt)
+    return conditionOf({
+      status,
+      chain,
+      peers,
+      storage,
+      validation: info?.validation ?? null,
+      browserOnline,
+      noPeersMs: lonelyMs,
+      sleptMs: clock.sleptMs,
+      missingInPause: missingInPause(status, agents, clock.seconds)
+    })
+  })
+  $effect(() => {
+    if (clock.sleptMs > 0 && condition.kind !== 'asleep') clock.clearSleep()
+  })
+
+  /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
+  const MAX_NAMES = 4
+  const missing = $derived(presentAndMissing(session.node.agents).missing.map(agent => agent.name))
+  const awaitedAuthority = $derived(session.node.status === null ? null : absentAuthority(session.node.status.room, session.node.agents, session.tab.ownNetwork))
+  const remedies = $derived(
+    session.node.status === null ? [] : remediesFor(condition, { status: session.node.status, agents: session.node.agents, ownNetwork: session.tab.ownNetwork })
+  )
+  /** The link target or click handler of each remedy. */
+  const REMEDY_ACTIONS: Record<Remedy, string | (() => unknown)> = {
+    reload: () => location.reload(),
+    reconnect: () => session.tab.cut([]),
+    'force-restart': () => (overlay.open = 'reanchor'),
+    'open-tab': `${location.pathname}${location.search}#/`,
+    'new-room': () => (overlay.open = 'newRoom'),
+    invite: () => (overlay.open = 'invite'),
+    'save-key': '#/node',
+    storage: '#/node'
+  }
+  const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
+  const waitingText = $derived(missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES))
+  const since = $derived.by(() => {
+    const stalledSince = session.node.status?.stalledSince ?? null
+    return stalledSince === null ? null : whyText.time(stalledSince, clock.seconds)
+  })
+
+  function describeCondition(c: Condition): string {
+    switch (c.kind) {
+      case 'fine':
+        return ''
+      case 'state-mismatch':
+        return text.stateMismatch(c.height)
+      case 'offline':
+        return text.offline(c.sinceMs)
+      case 'asleep':
+        return text.asleep(c.sleptMs, c.behind)
+      case 'syncing':
+        return text.syncing(c.behind)
+      case 'fetching':
+        return text.fetching(c.sync)
+      case 'paused': {
+        const { reason, reasonCode } = session.node.status!
+        if (reasonCode === 'called') return `${pauseText.heading} ${reason}`
+        return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${pauseText.missing(c.missing)} ${pauseText.resumes}`
+      }
+      case 'no-quorum':
+        return `${whyText.room.banner(since, c.needed - c.present, c.needed, c.weight)} ${waitingText}`
+      case 'called':
+        return c.reason
+      case 'standstill':
+        return `${whyText.room.standstill(since ?? '')} ${awaitedAuthority === null ? '' : whyText.room.waitingFor([awaitedAuthority], 0)}`
+      case 'cut':
+        return text.cut(c.peers)
+      case 'alone':
+        return session.node.status?.role === 'light' ? text.aloneLight : text.alone
+      case 'clock':
+        return text.clock(c.roomAheadMs, matchMedia('(pointer: coarse)').matches)
+      case 'storage-denied':
+        return text.storageDenied
+      case 'storage-full':
+        return text.storageFull(c.usedBytes, c.quotaBytes)
+    }
+  }
+</script>
+
+<svelte:window ononline={() => (browserOnline = true)} onoffline={() => (browserOnline = false)} />
+
+{#if condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || YOU_SCREENS.has(router.route.screen))}
+  <div class="banner">
+    <p>
+      <span aria-hidden="true">◔</span>
+      {describeCondition(condition)}
+      {#if ROOM_CONDITIONS.has(condition.kind)}<WhyButton about={{ about: 'room' }} />{/if}
+    </p>
+    {#if condition.kind === 'fetching' && condition.sync.total > 0}
+      <progress value={condition.sync.done} max={condition.sync.total} aria-label={text.fetched}></progress>
+    {/if}
+    {#if remedies.length > 0}
+      <span class="actions">
+        {#each remedies as remedy, i (remedy)}
+          {@const action = REMEDY_ACTIONS[remedy]}
+          {#if typeof action === 'string'}
+            <a class="button" href={action} target={remedy === 'open-tab' ? '_blank' : null} rel={remedy === 'open-tab' ? 'noopener' : null}>{text.ways[remedy]}</a>
+          {:else}
+            <button
+              class={['button', i === 0 && condition.kind !== 'paused' && 'primary']}
+              type="button"
+              onclick={action}
+              aria-haspopup={DIALOG_REMEDIES.has(remedy) ? 'dialog' : null}>{text.ways[remedy]}</button
+            >
+          {/if}
+        {/each}
+      </span>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .banner {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2) var(--gap-4);
+    padding: var(--gap-2) var(--gap-4);
+    border: 1px solid var(--warn);
+    border-radius: var(--radius);
+    background: var(--warn-soft);
+  }
+  p {
+    min-height: var(--target);
+    align-content: center;
+    font-weight: 550;
+  }
+  p span {
+    color: var(--warn);
+  }
+  progress {
+    flex: 1 1 8rem;
+    max-width: 16rem;
+    accent-color: var(--warn);
+  }
+</style>

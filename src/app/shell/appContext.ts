@@ -1,0 +1,36 @@
+/**
+ * Defines the Svelte context that gives every component the session, router and announcer.
+ * App.svelte sets it once.
+ */
+import { createContext } from 'svelte'
+import type { Announcer } from './announcer.svelte'
+import type { PageClock } from './pageClock.svelte'
+import type { Router } from './router.svelte'
+import type { Session } from '../session/session.svelte'
+import type { Question } from '../features/why/question'
+
+export interface App {
+  session: Session
+  router: Router
+  announcer: Announcer
+  clock: PageClock
+  /** The dialog that is currently open, if any. */
+  overlay: Overlay
+}
+
+/** The state of the dialogs that more than one component can open. */
+export interface Overlay {
+  open: 'help' | 'invite' | 'family' | 'admit' | 'reanchor' | 'newRoom' | 'why' | null
+  /**
+   * The question for the `why` panel, and the session it was asked in (the real room or the
+   * practice room).
+   */
+  question: { about: Question; session: Session } | null
+  /**
+   * The number of requested modules that have failed to load since the last navigation. While it is
+   * positive, a banner above the screen explains the cause.
+   */
+  loadFailures: number
+}
+
+export const [useApp, provideApp] = createContext<App>()

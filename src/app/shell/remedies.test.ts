@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest'
+import { FakeNetwork } from '../testing/fakeBackend'
+import { remediesFor } from './remedies'
+
+const { agents, status } = new FakeNetwork(5).slices()
+const away = agents.map((agent, i) => ({ ...agent, online: i !== 4 }))
+const founder = i => ({ publicKey: agents[i].publicKey, name: agents[i].name, mine: agents[i].mine })
+const ownIndex = agents.findIndex(({ mine }) => mine)
+const missing = { reasonCode: 'no-quorum', quorum: { validators: 5, weight: 5, present: 1, needed: 4 } }
+
+/** Returns the remedies in a room whose authority is agent `i`. */
+const offered = (kind, i, change = {}, ownNetwork = false) =>
+  remediesFor({ kind }, { status: { ...status, room: { ...status.room, authority: i === null ? null : founder(i) }, ...change }, agents: away, ownNetwork })
+
+describe('remediesFor', () => {
+  it('offers nothing when other validators have to return', () => {
+    for (const i of [0, 4, null]) expect(offered('no-quorum', i, missing)).toEqual([])
+    for (const kind of ['called', 'standstill']) expect(offered(kind, 4)).toEqual([])
+  })
+  it('offers a forced restart only to the authority, and only once the room is paused', () => {
+    expect(offered('paused', ownIndex, missing)).toEqual(['force-restart'])
+    expect(offered('paused', 4, missing)).toEqual([])
+    expect(offered('no-quorum', ownIndex, missing)).toEqual([])
+  })
+  it('offers to open another tab in a browser-only room', () => {
+    expect(offered('paused', ownIndex, missing, true)).toEqual(['open-tab', 'force-restart', 'new-room'])
+    expect(offered('paused', 4, missing, true)).toEqual(['open-tab', 'new-room'])
+    expect(offered('no-quorum', 4, missing, true)).toEqual(['open-tab'])
+    expect(offered('called', 4, {}, true)).toEqual(['open-tab'])
+    expect(offered('standstill', 0, {}, true)).toEqual([])
+  })
+  it('offers an invitation to a full node without peers, but not to a light node', () => {
+    expect(offered('alone', ownIndex)).toEqual(['invite'])
+    expect(offered('alone', ownIndex, {}, true)).toEqual(['open-tab'])
+    expect(offered('alone', 4, { role: 'light' })).toEqual([])
+  })
+})

@@ -1,0 +1,46 @@
+/**
+ * Chooses the buttons to offer when the running node has a problem. It offers only actions that
+ * help, and none if other users have to act.
+ */
+import type { AgentView, Status } from '../../bridge/views'
+import type { Condition } from './nodeCondition'
+import { absentAuthority } from '../features/room/governance'
+
+export type Remedy = 'reload' | 'reconnect' | 'force-restart' | 'open-tab' | 'new-room' | 'invite' | 'save-key' | 'storage'
+
+export interface RemedyContext {
+  status: Status
+  agents: readonly AgentView[]
+  /** Whether the room has no server and exists only in this browser's tabs. */
+  ownNetwork: boolean
+}
+
+/** @returns the remedies, best first */
+export function remediesFor({ kind }: Condition, { status, agents, ownNetwork }: RemedyContext): Remedy[] {
+  const { authority } = status.room
+  switch (kind) {
+    case 'state-mismatch':
+      return ['reload']
+    case 'cut':
+      return ['reconnect']
+    // Inviting does not help, because a newcomer becomes a validator only through a final block.
+    case 'no-quorum':
+      return ownNetwork ? ['open-tab'] : []
+    case 'paused': {
+      const restart: Remedy[] = authority?.mine === true && status.role !== 'light' ? ['force-restart'] : []
+      return ownNetwork ? ['open-tab', ...restart, 'new-room'] : restart
+    }
+    // In a browser-only room, the next tab takes over the identity of the missing authority.
+    case 'called':
+    case 'standstill':
+      return ownNetwork && absentAuthority(status.room, agents, ownNetwork) !== null ? ['open-tab'] : []
+    case 'alone':
+      return status.role === 'light' ? [] : [ownNetwork ? 'open-tab' : 'invite']
+    case 'storage-denied':
+      return ['save-key']
+    case 'storage-full':
+      return ['storage']
+    default:
+      return []
+  }
+}

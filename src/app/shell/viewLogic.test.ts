@@ -1,0 +1,297 @@
+import { describe, expect, it } from 'vitest'
+import type { AgentView, Candidate, EventView, NodeInfoView, PeerView, Status, StorageView } from '../../bridge/views'
+import { conditionText } from '../i18n/conditions'
+import { MAX_ROOM_RELAYS } from './routes'
+import { FakeNetwork } from '../testing/fakeBackend'
+import { displayStatus } from '../features/chain/blockStatus'
+import { conditionOf, type ConditionInput } from './nodeCondition'
+import { MAX_FEED_ROWS, feedRows, shouldAnnounce, linkParts, speechBubbles } from '../features/live/feedEvents'
+import { byteSize, clockTime, countdown, duration, interval } from '../ui/format'
+import { liveNodes, RING_CROWD_THRESHOLD, ringPositions } from '../features/live/ringLayout'
+import { inviteRelays } from '../features/room/inviteRelays'
+import { reuseUnchangedRows } from '../session/reuseRows'
+import { blocksWonBy, matchingBlocks } from '../features/chain/blockSearch'
+
+const slices = new FakeNetwork(4).slices()
+
+describe('conditionOf', () => {
+  const peer = (finalHeight: number): PeerView => ({ ...slices.peers[0]!, finalHeight })
+  const input = (change: Partial<ConditionInput> & { statusOverrides?: Partial<Status> } = {}): ConditionInput => ({
+    status: { ...slices.status, ...change.statusOverrides },
+    chain: slices.chain,
+    peers: slices.peers,
+    storage: slices.storage,
+    validation: slices.info.validation,
+    browserOnline: true,
+    noPeersMs: 0,
+    sleptMs: 0,
+    missingInPause: null,
+    ...change
+  })
+  const kind = (change: Parameters<typeof input>[0]) => conditionOf(input(change)).kind
+  const memory: StorageView = { ...slices.storage, kind: 'memory' }
+  const quorum = { validators: 7, weight: 7, present: 3, needed: 5 }
+
+  it('reports fine for a healthy node', () => expect(kind({})).toBe('fine'))
+  it('reports a state mismatch before any other problem', () => {
+    const mismatch = { height: 7, expected: 'a', computed: 'b' }
+    expect(conditionOf(input({ validation: { checkedHeight: 7, checks: 1, mismatch }, browserOnline: false, peers: [] }))).toEqual({
+      kind: 'state-mismatch',
+      height: 7
+    })
+  })
+  it('reports a node without peers as alone', () => expect(kind({ peers: [], statusOverrides: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
+  it('reports the present, total and needed weight when there is no quorum', () =>
+    expect(conditionOf(input({ statusOverrides: { quorum } }))).toEqual({ kind: 'no-quorum', present: 3, weight: 7, needed: 5 }))
+  it('reports a pause before storage problems, which only some screens show', () =>
+    expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({ kind: 'paused', missing: ['Ada'] }))
+  it('reports no problem when exactly a quorum is present', () => expect(kind({ statusOverrides: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
+  it('reports that a room with enough validators is waiting for its authority', () => {
+    const statusOverrides = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
+    expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called', reason: statusOverrides.reason })
+  })
+  it('reports a stalled light node with or without peers, but reports a missing quorum first', () => {
+    const statusOverrides = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const
+    expect(kind({ statusOverrides })).toBe('standstill')
+    expect(kind({ statusOverrides, peers: [] })).toBe('standstill')
+    expect(kind({ statusOverrides: { ...statusOverrides, quorum } })).toBe('no-quorum')
+    expect(kind({ statusOverrides: { ...statusOverrides, stalledSince: null } })).toBe('fine')
+  })
+  it('reports offline only when no peer is connected either', () => {
+    expect(kind({ browserOnline: false })).toBe('fine')
+    expect(conditionOf(input({ browserOnline: false, peers: [], noPeersMs: 120_000 }))).toEqual({ kind: 'offline', sinceMs: 120_000 })
+  })
+  it('reports clock skew of a minute or more, with the lowest priority', () => {
+    const statusOverrides = { roomAheadMs: 600_000 }
+    expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'clock', roomAheadMs: 600_000 })
+    expect(kind({ statusOverrides: { roomAheadMs: -60_000 } })).toBe('clock')
+    expect(kind({ statusOverrides: { roomAheadMs: 59_999 } })).toBe('fine')
+    expect(kind({ statusOverrides: { ...statusOverrides, quorum } })).toBe('no-quorum')
+    expect(conditionText.clock(600_000, false)).toMatch(/^This computer’s clock is 10 minutes behind the room’s[.]/)
+    expect(conditionText.clock(-7_200_000, true)).toMatch(/^This phone’s clock is 2 hours ahead of the room’s[.]/)
+  })
+  it('reports a suspended tab until it has caught up', () => {
+    const behind = { peers: [peer(slices.status.finalHeight + 41)], sleptMs: 180_000 }
+    expect(conditionOf(input(behind))).toEqual({ kind: 'asleep', sleptMs: 180_000, behind: 41 })
+    expect(kind({ ...behind, peers: [peer(slices.status.finalHeight)] })).toBe('fine')
+  })
+  it('reports denied storage and nearly full storage', () => {
+    expect(kind({ storage: memory })).toBe('storage-denied')
+    expect(kind({ storage: { ...slices.storage, usedBytes: 91, quotaBytes: 100 } })).toBe('storage-full')
+    expect(kind({ storage: { ...slices.storage, usedBytes: 90, quotaBytes: 100 } })).toBe('fine')
+    expect(kind({ storage: { ...slices.storage, usedBytes: null } })).toBe('fine')
+  })
+  it('reports state sync progress with part counts, bytes and time remaining', () => {
+    const syncing = { phase: 'fetching' as const, height: 129, done: 12, total: 40, bytes: 84_000, peers: 3, etaMs: 2300 }
+    expect(conditionOf(input({ statusOverrides: { syncing, reasonCode: 'syncing' } }))).toEqual({ kind: 'fetching', sync: syncing })
+    expect(conditionText.fetching(syncing)).toBe('Fetching the state after block 129: 12 of 40 parts checked (84.0 kB) from 3 peers, about 2 s left.')
+    expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe('Far behind: checking the certificates of a newer state.')
+  })
+  it('reports syncing before storage problems', () => expect(kind({ storage: memory, statusOverrides: { reasonCode: 'syncing' } })).toBe('syncing'))
+})
+
+describe('speechBubbles', () => {
+  const event = (at: number, agent: string, speech?: string): EventView => ({
+    seq: at,
+    at,
+    kind: 'social',
+    text: '',
+    height: 1,
+    hash: null,
+    agents: [agent],
+    ...(speech === undefined ? {} : { says: speech })
+  })
+  it('returns each agent’s latest message for a few seconds', () => {
+    const events = [event(1000, 'a', 'Allies?'), event(2000, 'b', 'Hm.'), event(3000, 'a', 'Nice one!'), event(4000, 'c')]
+    expect([...speechBubbles(events, 5000)]).toEqual([
+      ['a', 'Nice one!'],
+      ['b', 'Hm.']
+    ])
+    expect([...speechBubbles(events, 12_500).keys()]).toEqual(['a'])
+  })
+})
+
+describe('ring layout', () => {
+  it('places nodes on the unit circle and leaves the top free', () => {
+    for (const count of [1, 2, 5, 6, 48]) {
+      const positions = ringPositions(count)
+      expect(positions).toHaveLength(count)
+      for (const position of positions) {
+        expect(Math.hypot(position.x, position.y)).toBeCloseTo(1)
+        expect(Math.hypot(position.x, position.y + 1)).toBeGreaterThan(0.05)
+      }
+    }
+  })
+
+  it('lists this node first and the others by name, hides offline agents that left, and puts online agents first in a crowd', () => {
+    const agent = (name: string, more: Partial<AgentView>): AgentView => ({
+      ...slices.agents[0]!,
+      publicKey: name.padEnd(64, '0'),
+      name,
+      mine: false,
+      online: false,
+      status: 'active',
+      ...more
+    })
+    const agents = [
+      agent('gone', {}),
+      agent('zoe', { online: true }),
+      agent('phone', { status: 'left', online: true }),
+      agent('left', { status: 'left' }),
+      agent('me', { mine: true, status: 'left' }),
+      agent('amy', { online: true })
+    ]
+    expect(liveNodes(agents, [], slices.status).map(node => node.name)).toEqual(['me', 'amy', 'gone', 'phone', 'zoe'])
+    const crowd = [...agents, ...Array.from({ length: RING_CROWD_THRESHOLD }, (_, i) => agent(`zz${i}`, {}))]
+    expect(
+      liveNodes(crowd, [], slices.status)
+        .slice(0, 5)
+        .map(node => node.name)
+    ).toEqual(['me', 'amy', 'phone', 'zoe', 'gone'])
+  })
+
+  it('includes this tab’s agent before it is registered on the chain', () => {
+    const others = slices.agents.filter(({ mine }) => !mine)
+    const [me, ...otherNodes] = liveNodes(others, [], slices.status)
+    expect(me).toMatchObject({ publicKey: slices.status.publicKey, name: slices.status.name, mine: true, online: true })
+    expect(otherNodes).toHaveLength(others.length)
+  })
+
+  it('matches a node to its peer connection by public key', () => {
+    const peers = [{ ...slices.peers[0]!, cut: true, transport: 'relayed' as const }]
+    const node = liveNodes(slices.agents, peers, slices.status).find(n => n.publicKey === peers[0]!.publicKey)
+    expect(node).toMatchObject({ cut: true, transport: 'relayed', peerId: peers[0]!.peerId })
+  })
+})
+
+describe('displayStatus', () => {
+  const ranking = [{ proposer: 'p', disqualified: true }] as Candidate[]
+  it('is fault for a block whose proposer equivocated, unless the block is final', () => {
+    expect(displayStatus({ status: 'proposed', proposer: 'p' }, ranking)).toBe('fault')
+    expect(displayStatus({ status: 'final', proposer: 'p' }, ranking)).toBe('final')
+    expect(displayStatus({ status: 'stale', proposer: 'q' }, ranking)).toBe('stale')
+    expect(displayStatus({ status: 'notarised', proposer: 'p' }, undefined)).toBe('notarised')
+  })
+})
+
+describe('event feed', () => {
+  const event = (seq: number, kind: EventView['kind'], more: Partial<EventView> = {}): EventView => ({
+    seq,
+    at: 1000,
+    kind,
+    text: `event ${seq}`,
+    height: null,
+    hash: null,
+    agents: [],
+    ...more
+  })
+
+  it('lists events newest first, applies the filter and limits the rows', () => {
+    const events = [event(1, 'final'), event(2, 'peer'), event(3, 'evidence'), event(4, 'won')]
+    expect(feedRows(events, 'all').map(e => e.seq)).toEqual([4, 3, 2, 1])
+    expect(feedRows(events, 'blocks').map(e => e.seq)).toEqual([4, 1])
+    expect(feedRows(events, 'network').map(e => e.seq)).toEqual([2])
+    expect(feedRows(events, 'faults').map(e => e.seq)).toEqual([3])
+    expect(
+      feedRows(
+        Array.from({ length: 500 }, (_, i) => event(i, 'final')),
+        'all'
+      )
+    ).toHaveLength(MAX_FEED_ROWS)
+  })
+
+  it('announces recent wins and faults, but not old or routine events', () => {
+    expect(shouldAnnounce(event(1, 'won'), 1500)).toBe(true)
+    expect(shouldAnnounce(event(1, 'no-quorum'), 1500)).toBe(true)
+    expect(shouldAnnounce(event(1, 'won'), 60_000)).toBe(false)
+    expect(shouldAnnounce(event(1, 'final'), 1500)).toBe(false)
+  })
+
+  it('links the block number in the text without matching part of a longer number', () => {
+    const about = { height: 12, hash: 'ab' }
+    expect(linkParts(event(1, 'final', { ...about, text: 'Block #12 is final.' }))).toEqual({ before: 'Block ', label: '#12', after: ' is final.' })
+    expect(linkParts(event(1, 'final', { ...about, text: 'After #128.' }))).toEqual({ before: 'After #128. ', label: '#12', after: '' })
+    expect(linkParts(event(1, 'peer'))).toBeNull()
+  })
+})
+
+describe('number formatting', () => {
+  it('rounds a countdown up to whole seconds and never goes below zero', () => {
+    expect([6001, 6000, 1, 0, -500, 65_000, 3_727_000].map(countdown)).toEqual(['0:07', '0:06', '0:01', '0:00', '0:00', '1:05', '1:02:07'])
+  })
+  it('rounds durations and sizes', () => {
+    expect([400, 7400, 180_000, 7_200_000].map(duration)).toEqual(['0.4 s', '7 s', '3 min', '2 h'])
+    expect([0, 999, 1412, 14_000_000, 298_000_000].map(byteSize)).toEqual(['0 B', '999 B', '1.4 kB', '14.0 MB', '298 MB'])
+  })
+  it('does not round a short configured interval', () =>
+    expect([100, 1500, 2000, 10_000, 600_000].map(interval)).toEqual(['0.1 s', '1.5 s', '2 s', '10 s', '10 min']))
+  it('formats the time of day with seconds', () => expect(clockTime(Date.UTC(2026, 0, 1, 12, 34, 56))).toMatch(/^\d\d:34:56$/))
+})
+
+describe('reuseUnchangedRows', () => {
+  it('preserves the identity of unchanged rows only', () => {
+    const before = [
+      { id: 'a', n: 1 },
+      { id: 'b', n: 1 }
+    ]
+    const after = reuseUnchangedRows(
+      before,
+      [
+        { id: 'b', n: 2 },
+        { id: 'a', n: 1 }
+      ],
+      row => row.id
+    )
+    expect(after[1]).toBe(before[0])
+    expect(after[0]).toEqual({ id: 'b', n: 2 })
+    expect(after[0]).not.toBe(before[1])
+  })
+})
+
+describe('block search', () => {
+  const { blocks } = slices.chain
+  it('finds blocks by height, hash prefix and proposer name, newest first', () => {
+    expect(matchingBlocks(blocks, '5').every(b => b.height === 5)).toBe(true)
+    expect(matchingBlocks(blocks, '5').length).toBeGreaterThan(0)
+    expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 10))).toEqual([blocks[0]])
+    const byName = matchingBlocks(blocks, 'moth')
+    expect(byName.length).toBeGreaterThan(0)
+    expect(byName.every(b => b.proposerName === 'Moth-42')).toBe(true)
+    expect(byName.map(b => b.height)).toEqual(byName.map(b => b.height).toSorted((a, b) => b - a))
+  })
+  it('lists the blocks that a proposer won, without its stale blocks', () => {
+    const { proposer } = blocks.find(({ status }) => status === 'final')!
+    const sent = blocks.filter(block => block.proposer === proposer)
+    const lost = { ...sent[0]!, hash: 'ff', height: 900, status: 'stale' as const }
+    expect(blocksWonBy([...blocks, lost], proposer)).toEqual(
+      sent.filter(({ status }) => status === 'final' || status === 'notarised').toSorted((a, b) => b.height - a.height)
+    )
+    expect(blocksWonBy(blocks, 'nobody')).toEqual([])
+  })
+  it('does not treat two digits as a hash prefix', () =>
+    expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 2)).some(b => b === blocks[0])).toBe(blocks[0]!.hash.startsWith(String(blocks[0]!.height))))
+})
+
+describe('inviteRelays', () => {
+  const info = (relays: NodeInfoView['relays']): NodeInfoView => ({ ...slices.info, relays })
+  it('lists connected relays first and omits failed and duplicate relays', () => {
+    const relays = inviteRelays(
+      ['/link', '/dead'],
+      ['/server'],
+      info([
+        { address: '/dead', state: 'failed', error: 'x' },
+        { address: '/works', state: 'connected', error: null },
+        { address: '/server', state: 'connecting', error: null }
+      ])
+    )
+    expect(relays).toEqual(['/works', '/server', '/link'])
+  })
+  it('limits the list so that the link fits in a QR code', () =>
+    expect(
+      inviteRelays(
+        Array.from({ length: 40 }, (_, i) => `/${i}`),
+        [],
+        null
+      )
+    ).toHaveLength(MAX_ROOM_RELAYS))
+})

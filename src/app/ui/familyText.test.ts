@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest'
+import type { Candidate } from '../../bridge/views'
+import { FAMILIES } from '../../core/families/registry'
+import { t } from '../i18n'
+import { familyName, familyText, modeName, rulesName } from './familyText'
+import { isKnownInAdvance } from '../features/chain/proposerRanking'
+
+const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] }))
+const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
+const lotteryRanking = [{ ticket: '03a1bc00' }] as Candidate[]
+
+describe('family text (PROTOCOL §2)', () => {
+  it('exists for every family and mode', () => {
+    for (const { family, mode } of all) {
+      expect(Object.hasOwn(t.families, family), family).toBe(true)
+      expect(t.families[family]?.modes?.[mode]?.mode, `${family}, ${mode}`).toBeTruthy()
+    }
+  })
+
+  it('describes no mode that does not exist', () => {
+    for (const [name, { modes = {} }] of Object.entries(t.families)) {
+      expect(families.find(each => each.name === name)?.modes ?? []).toEqual(expect.arrayContaining(Object.keys(modes)))
+    }
+  })
+
+  it('gives each family a distinct one-sentence rule that fits on a phone', () => {
+    const sentences = families.map(({ name, modes }) => familyText({ family: name, mode: modes[0]! }).rule)
+    expect(new Set(sentences).size).toBe(families.length)
+    for (const { rule } of all.map(rules => familyText(rules))) {
+      expect(rule.length).toBeLessThan(130)
+      expect(rule.match(/\./g)).toHaveLength(1)
+    }
+  })
+
+  it('mentions midnight and tickets only in the midnight family', () => {
+    for (const rules of all.filter(({ family }) => family !== 'midnight')) {
+      const text = familyText(rules)
+      const allText = [text.rule, text.question, ...text.clock, text.emptyIn('0:07'), text.noBlockYet, text.willPropose, text.why, text.emptyLine].join(
+        ' '
+      )
+      expect(allText, rules.family).not.toMatch(/midnight|ticket/i)
+    }
+  })
+
+  it('falls back to generic text for unknown names and inherited property names', () => {
+    expect(familyText({ family: 'tomorrow', mode: 'byLot' })).toMatchObject({ ...t.anyFamily, name: 'Tomorrow' })
+    for (const family of ['constructor', '__proto__', 'toString', '']) expect(familyText({ family, mode: family }).rule).toBe(t.anyFamily.rule)
+    expect(modeName({ family: 'tomorrow', mode: 'byLotOfTwo' })).toBe('by lot of two')
+    expect(modeName({ family: 'midnight', mode: 'constructor' })).toBe('constructor')
+  })
+
+  it('describes a lottery in the spacetime family while no space is registered', () => {
+    const rules = { family: 'spacetime', mode: 'proofOfSpace' }
+    expect(familyText(rules, lotteryRanking).why).toMatch(/ticket/)
+    expect(familyText(rules, []).why).not.toMatch(/ticket/)
+    expect(familyText({ family: 'chaos', mode: 'rotation' }, lotteryRanking)).toEqual(familyText({ family: 'chaos', mode: 'rotation' }))
+  })
+
+  it('names the mode only if the family has several modes', () => {
+    const one = [{ name: 'midnight', modes: ['lowestHash'] }]
+    const two = [{ name: 'midnight', modes: ['lowestHash', 'leader'] }]
+    expect(rulesName({ family: 'midnight', mode: 'lowestHash' }, one)).toBe('Midnight')
+    expect(rulesName({ family: 'midnight', mode: 'lowestHash' }, two)).toBe('Midnight, lowest ticket')
+    expect(familyName('vision')).toBe('Vision')
+  })
+})
+
+describe('isKnownInAdvance', () => {
+  it('is true for a ranking by tickets, and false for a ranking by claims or an empty ranking', () => {
+    expect(isKnownInAdvance(lotteryRanking)).toBe(true)
+    expect(isKnownInAdvance([{ ticket: '' }] as Candidate[])).toBe(false)
+    expect(isKnownInAdvance([])).toBe(false)
+  })
+})

@@ -1,0 +1,42 @@
+/**
+ * Looks up the UI text for a family and mode. Unknown names get generic text instead of causing an
+ * error.
+ */
+import type { Candidate, FamilyRules, Status } from '../../bridge/views'
+import { t } from '../i18n'
+import type { FamilyText } from '../i18n/families'
+import { isKnownInAdvance } from '../features/chain/proposerRanking'
+
+/** Turns `firstToQuorum` into `first to quorum`, for names that have no UI text. */
+const splitCamelCase = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
+const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+/**
+ * Names come from a worker or a URL, so inherited properties such as `constructor` must not match.
+ */
+const getOwn = <Value>(record: Record<string, Value> | undefined, key: string): Value | undefined =>
+  record && Object.hasOwn(record, key) ? record[key] : undefined
+
+/**
+ * @param ranking the proposer ranking that the text describes, if any. A claim-based family falls
+ *   back to a lottery while there is nothing to claim, which needs different text.
+ */
+export function familyText({ family, mode }: FamilyRules, ranking: readonly Candidate[] = []): FamilyText {
+  const known = getOwn(t.families, family)
+  return { name: capitalise(splitCamelCase(family)), ...t.anyFamily, ...known, ...getOwn(known?.modes, mode), ...(isKnownInAdvance(ranking) ? known?.drawn : {}) }
+}
+
+export const familyName = (family: string): string => familyText({ family, mode: '' }).name
+
+export function modeName({ family, mode }: FamilyRules): string {
+  return getOwn(getOwn(t.families, family)?.modes, mode)?.mode ?? splitCamelCase(mode)
+}
+
+/**
+ * Returns a label such as `Midnight, leader first`. The mode is omitted if the family has only one.
+ */
+export function rulesName(rules: FamilyRules, families: readonly Pick<Status['room']['families'][number], 'name' | 'modes'>[]): string {
+  const modes = families.find(each => each.name === rules.family)?.modes ?? []
+  return modes.length > 1 && rules.mode !== '' ? `${familyName(rules.family)}, ${modeName(rules)}` : familyName(rules.family)
+}
+
+export const sameRules = (a: FamilyRules, b: FamilyRules): boolean => a.family === b.family && a.mode === b.mode

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest'
+import { formatAmount } from './formatAmount'
+
+it.each([
+  ['0', '0'],
+  ['1', '0.001'],
+  ['1000', '1'],
+  ['12500', '12.5'],
+  ['123456789012345678', '123456789012345.678']
+])('formats %s thousandths as %s', (thousandths, text) => expect(formatAmount(thousandths)).toBe(text))

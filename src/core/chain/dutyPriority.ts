@@ -1,0 +1,99 @@
+/**
+ * Decides which transactions go into a block first when not all pending ones fit. This is a
+ * proposer policy; block validity does not depend on it.
+ */
+import { cachedHex, toHex } from '../encoding/bytes'
+import { agentsWithWeight } from '../consensus/validatorSet'
+import { MAX_VALIDATORS } from '../limits'
+import { AGENT_ACTIVE, AGENT_INVITED, Transaction } from '../schema'
+import type { Genesis } from '../schema'
+import { spaceOf } from '../state/provedSpace'
+import { TX_EVIDENCE, TX_HEARTBEAT, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
+import type { WorldState } from '../state/worldState'
+import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
+import type { BodyLimits } from './execute'
+
+/** Duties are the transactions that keep the validator sets accurate. They pay no fee. */
+const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
+
+const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
+
+/**
+ * Returns the public keys (hex) of the senders whose duties have priority: the members of all
+ * decided validator sets, and agents that would qualify if they sent a heartbeat.
+ *
+ * Absent agents must be able to return, or a fee-paying attacker could outlast the validators one
+ * by one. Two groups of them are included: the earliest registered, whom a flood of new keys cannot
+ * displace, and the most recently active, in case the earliest have left.
+ * @param state The state of a final block or of a block to build on.
+ */
+export function prioritySenders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
+  let known = prioritySendersByState.get(state)
+  if (known === undefined) {
+    const active = state.agents().filter(({ status }) => status === AGENT_ACTIVE || status === AGENT_INVITED)
+    const returning = agentsWithWeight(active, spaceOf(state), state.height, membership).map(({ agent }) => agent)
+    const first = [...returning].sort((a, b) => a.registeredAt - b.registeredAt).slice(0, MAX_VALIDATORS)
+    const last = [...returning].sort((a, b) => b.lastHeartbeat - a.lastHeartbeat).slice(0, MAX_VALIDATORS)
+    known = new Set([...state.sets.flatMap(({ weights }) => [...weights.keys()]), ...[...first, ...last].map(({ publicKey }) => toHex(publicKey))])
+    prioritySendersByState.set(state, known)
+  }
+  return known
+}
+
+/**
+ * Moves members' duties to the front of the candidate list (R9). Membership depends on heartbeats,
+ * so under pure fee ordering one member could fill every block, censor the others and become the
+ * whole set two epochs later. Each member therefore gets an equal share of the block for its duties
+ * and the transactions that precede them. The member with the oldest heartbeat goes first.
+ * @param candidates The transactions in the order in which they would be tried.
+ * @param state The parent block's state.
+ * @returns The reordered list, or `candidates` itself if everything fits.
+ */
+export function prioritiseDuties(
+  candidates: readonly Transaction[],
+  state: WorldState,
+  genesis: Pick<Genesis, 'membership'>,
+  limits: BodyLimits
+): readonly Transaction[] {
+  const capacity = { bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes), count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions) }
+  let bytes = 0
+  for (const transaction of candidates) bytes += sizeOf(transaction)
+  if (candidates.length <= capacity.count && bytes <= capacity.bytes) return candidates
+  const members = prioritySenders(state, genesis)
+  const share = { bytes: Math.floor(capacity.bytes / members.size), count: Math.max(1, Math.floor(capacity.count / members.size)) }
+  const bySender = new Map<string, Transaction[]>()
+  for (const transaction of candidates) {
+    const sender = cachedHex(transaction.sender)
+    // Transactions already included in a tentative block stay in the mempool until that block is
+    // final, so skip used nonces.
+    if (!members.has(sender) || transaction.nonce < (state.agent(transaction.sender)?.nonce ?? 0)) continue
+    const known = bySender.get(sender)
+    if (known === undefined) bySender.set(sender, [transaction])
+    else known.push(transaction)
+  }
+  const first = [...bySender.values()]
+    .map(transactions => ({ silentSince: state.agent(transactions[0]!.sender)?.lastHeartbeat ?? 0, transactions: upToDuties(transactions, share) }))
+    .sort((a, b) => a.silentSince - b.silentSince)
+    .flatMap(({ transactions }) => transactions)
+  const chosen = new Set(first)
+  return [...first, ...candidates.filter(transaction => !chosen.has(transaction))]
+}
+
+const sizeOf = (transaction: Transaction): number => Transaction.value_serializedSize(transaction) + OFFSET_BYTES
+
+/**
+ * Returns one sender's transactions, in nonce order, up to the last duty that fits in its share. A
+ * duty needs the transactions with earlier nonces, but a duty with the next nonce is included
+ * however small the share is.
+ */
+function upToDuties(transactions: readonly Transaction[], share: { bytes: number; count: number }): Transaction[] {
+  const byNonce = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)
+  let bytes = 0
+  let end = 0
+  for (const [i, transaction] of byNonce.entries()) {
+    bytes += sizeOf(transaction)
+    if (i > 0 && bytes > share.bytes) break
+    if (DUTY_KINDS.has(transaction.kind)) end = i + 1
+  }
+  return byNonce.slice(0, end)
+}

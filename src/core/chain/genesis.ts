@@ -1,0 +1,206 @@
+/**
+ * Creates and validates a genesis, which holds a network's parameters and its state before the
+ * first block. The node that opens a network creates the genesis, and its hash is the network id.
+ */
+import { toHex } from '../encoding/bytes'
+import { nameToBytes } from '../names'
+import { isAcceptableKey } from '../crypto/ed25519'
+import { taggedHash } from '../crypto/hash'
+import { assert, fail, ok } from '../result'
+import type { Result } from '../result'
+import { checkConfig, FAMILIES, createFamilyResolver } from '../families/registry'
+import { MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS } from '../limits'
+import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from '../schema'
+import type { ChainConfig, Plot } from '../schema'
+import { selectCommittee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from '../consensus/validatorSet'
+import { networkIdOf } from '../crypto/signing'
+import { newAgent } from '../state/agentRecord'
+import { RULES_VERSION, SHARE_RULES, STATE_VERSION } from '../state/version'
+import { linkInKeyOrder } from '../state/orderedList'
+import { WorldState } from '../state/worldState'
+import type { StateIndex, StateView } from '../state/worldState'
+import { decode } from '../encoding/codec'
+
+/**
+ * Default amounts, in thousandths of a unit. Balances are integers, and the UI divides them by
+ * 1000.
+ */
+const DEFAULT_TREASURY = 1_000_000_000_000n
+const DEFAULT_GRANT = 100_000n
+const DEFAULT_REWARD = 1_000n
+const DEFAULT_PENALTY = 100n
+/** Block interval of a playground room. A family's default of ten seconds is too slow to watch. */
+const PLAYGROUND_INTERVAL_MS = 2000
+
+/** Parameters of networks that were opened under version 3 of the rules. */
+export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
+/**
+ * Parameters of a network whose authority issues a recovery checkpoint when validators leave. Such
+ * a network needs only a short look-ahead, so a newcomer votes four to six blocks after it
+ * registers.
+ */
+export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
+
+/** Default parameters of a playground network. */
+const DEFAULT_PARAMETERS = {
+  ...RECOVERABLE_PARAMETERS,
+  heartbeatTtl: 16,
+  minCommittee: 4,
+  leakAfter: 0,
+  membership: MEMBERSHIP_OPEN,
+  authority: new Uint8Array(32),
+  treasury: DEFAULT_TREASURY,
+  registrationGrant: DEFAULT_GRANT,
+  blockReward: DEFAULT_REWARD,
+  missedSlotPenalty: DEFAULT_PENALTY,
+  conflictStrategy: STRATEGY_MAJORITY
+} as const
+
+export interface Founder {
+  publicKey: Uint8Array
+  name: string
+  /** Initial deposit in thousandths of a unit, in addition to the balance. */
+  deposit?: bigint
+}
+
+/** The family of a new room unless another is chosen. Midnight is the simplest to explain. */
+const DEFAULT_FAMILY = 'midnight'
+
+/**
+ * Returns `config`, or the first mode of the default family, with the playground's block interval.
+ */
+export function playgroundConfig(config?: ChainConfig): ChainConfig {
+  const first = FAMILIES.find(({ name }) => name === DEFAULT_FAMILY)
+  assert(first !== undefined, 'the default family must be registered')
+  return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
+}
+
+export type NetworkOptions = { name: string; time: number; salt: Uint8Array; founders: readonly Founder[]; plots?: readonly Plot[] } & Partial<
+  Pick<
+    Genesis,
+    | 'schemaVersion'
+    | 'config'
+    | 'epochLength'
+    | 'lookahead'
+    | 'heartbeatTtl'
+    | 'minCommittee'
+    | 'leakAfter'
+    | 'membership'
+    | 'authority'
+    | 'registrationGrant'
+    | 'blockReward'
+    | 'missedSlotPenalty'
+    | 'conflictStrategy'
+  >
+>
+
+export function createGenesis(options: NetworkOptions): Genesis {
+  const { name, time, salt, founders, plots = [], config = playgroundConfig(), ...parameters } = options
+  const agents = founders.map(founder => ({
+    publicKey: founder.publicKey,
+    name: nameToBytes(founder.name),
+    balance: DEFAULT_GRANT,
+    deposit: founder.deposit ?? 0n
+  }))
+  // Stake rooms give no registration grant, because keys are free and an attacker could pool the
+  // grants of many keys into a deposit.
+  const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
+  return { ...DEFAULT_PARAMETERS, ...grant, ...parameters, config, name: nameToBytes(name), time, salt, agents, plots: [...plots] }
+}
+
+/**
+ * Validates a genesis received from a peer, a link or a file.
+ * @returns the genesis, or the failure `bad-genesis` with the reason
+ */
+export function checkGenesis(genesis: Genesis): Result<Genesis> {
+  const reject = (detail: string) => fail('bad-genesis', detail)
+  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return reject(`rules version ${genesis.schemaVersion} is not supported by this release`)
+  const configFailure = checkConfig(genesis.config)
+  if (configFailure !== null) return reject(configFailure.detail)
+  if (genesis.epochLength < 1 || genesis.epochLength > 10_000) return reject(`the epoch length must be from 1 to 10,000 blocks (got ${genesis.epochLength})`)
+  if (genesis.heartbeatTtl < genesis.epochLength) return reject(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
+  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS) return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
+  const leakError = checkLeak(genesis)
+  if (leakError !== null) return reject(leakError)
+  if (!MEMBERSHIPS.includes(genesis.membership)) return reject(`membership type ${genesis.membership} is unknown`)
+  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL) return reject(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
+  if (genesis.agents.length === 0) return reject('the genesis must list at least one agent')
+  const keys = new Set(genesis.agents.map(agent => toHex(agent.publicKey)))
+  if (keys.size !== genesis.agents.length) return reject('an agent is listed twice')
+  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey))) return reject('the public key of an agent is not a valid Ed25519 key')
+  if (!isZeroKey(genesis.authority) && !isAcceptableKey(genesis.authority)) return reject('the authority key is not a valid Ed25519 key')
+  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0)) return reject('every plot must belong to a listed agent and be registered at height 0')
+  return ok(genesis)
+}
+
+/**
+ * Returns the minimum leak length (R12). After this many heights, the validator sets of a branch no
+ * longer contain any member that has been silent throughout.
+ */
+export function minLeakHeights({ heartbeatTtl, epochLength, lookahead }: Pick<Genesis, 'heartbeatTtl' | 'epochLength' | 'lookahead'>): number {
+  return heartbeatTtl + (lookahead + 2) * epochLength
+}
+
+function checkLeak(genesis: Genesis): string | null {
+  const { leakAfter, minCommittee, authority } = genesis
+  if (leakAfter === 0) return null
+  if (!isZeroKey(authority)) return 'a room can have an authority or a leak, but not both'
+  // With a higher minimum, a set could fall back to its longest-registered member alone, while the
+  // other members might still form a quorum.
+  if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
+  const minHeights = minLeakHeights(genesis)
+  return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS ? `the leak must be from ${minHeights} to ${MAX_LEAK_HEIGHTS} heights (got ${leakAfter})` : null
+}
+
+export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
+  const decoded = decode(Genesis, bytes, 32 * 1024)
+  return decoded.ok ? checkGenesis(decoded.value) : decoded
+}
+
+/** Returns whether the key is all zeros, which means that the network has no authority. */
+export function isZeroKey(key: Uint8Array): boolean {
+  return key.every(byte => byte === 0)
+}
+
+/**
+ * Caches the state tree per genesis object, which is never modified. All nodes in a process, and
+ * all components of a node, therefore start from one shared tree. The cache holds the immutable
+ * root node because a view of it would be mutable.
+ */
+const genesisTrees = new WeakMap<Genesis, StateView['node']>()
+
+/**
+ * Returns the state at height 0. The founders are alive and, if there are enough of them, form the
+ * first validator set.
+ */
+export function genesisState(genesis: Genesis, index: StateIndex): WorldState {
+  const tree = genesisTrees.get(genesis)
+  if (tree !== undefined) return WorldState.of(State.getViewDU(tree), index)
+  const state = makeGenesisState(genesis, index)
+  genesisTrees.set(genesis, state.view.node)
+  return state
+}
+
+function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
+  const networkId = networkIdOf(genesis)
+  const seed = taggedHash('seed', networkId)
+  const value = State.defaultValue()
+  const records = genesis.agents.map(agent => ({ ...newAgent(agent.publicKey, agent.name, agent.balance, 0), deposit: agent.deposit, producer: 1 }))
+  const { first, next } = linkInKeyOrder(records.map(({ publicKey }) => publicKey))
+  value.agents = { treasury: genesis.treasury, first, records: records.map((record, agentIndex) => ({ ...record, next: next[agentIndex]! })), plots: genesis.plots }
+  value.blocks.schemaVersion = genesis.schemaVersion
+  value.blocks.chain.timestamp = genesis.time
+  value.blocks.chain.seed = seed
+  // Heights 1 and 2 must rank their proposers with different beacon values, like all later heights.
+  value.blocks.chain.previousSeed = taggedHash('seed', seed)
+  value.blocks.config.active = genesis.config
+  const validators = [...selectCommittee(value.agents.records, genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }, 0, genesis)]
+  value.blocks.validators = { epoch: 0, sets: Array.from({ length: genesis.lookahead + 1 }, () => validators) }
+  value.social.relationships = records.map(() => [])
+  const state = WorldState.of(State.toViewDU(value), index)
+  const memory = createFamilyResolver(genesis)(state).initialMemory(state)
+  if (memory.length === 0) return state
+  const edit = state.edit()
+  edit.memory = memory
+  return edit.finish()
+}

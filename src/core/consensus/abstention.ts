@@ -1,0 +1,62 @@
+/**
+ * Abstentions (R13), called `rest` on the wire and in the database. A validator that abstains from
+ * height h finalises no block at or above h and notarises none above h, until the abstention
+ * expires.
+ */
+import type { Genesis } from '../schema'
+import { decodeAbstention, encodeAbstention } from './abstentionRow'
+import type { AbstentionRange } from './abstentionRow'
+import { lastVoteHeight } from './validatorSet'
+import type { VoteRow } from './voteGuard'
+
+export type { AbstentionRange } from './abstentionRow'
+
+/**
+ * The `until` value of a validator that leaves. No checkpoint ends such an abstention; only a
+ * release from the authority does.
+ */
+export const GOODBYE = 0xffff_ffff
+
+/**
+ * Returns whether the abstention covers this height. It expires after `lastVoteHeight`, because the
+ * sets above that height were decided after it began.
+ */
+export function abstainsAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
+  return abstention !== null && height >= abstention.from && height <= lastVoteHeight(abstention.from, genesis)
+}
+
+/**
+ * Returns whether the abstention stops the validator from voting at this height. Unlike
+ * `abstainsAt`, this includes heights below `from`. A restart can put the validator there, and the
+ * authority may still rely on an earlier abstention that this one replaced.
+ */
+export function forbidsVoteAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
+  return abstention !== null && height <= lastVoteHeight(abstention.from, genesis)
+}
+
+// -------------------------------------------------------------------------------- persistence (R6)
+
+/**
+ * Encodes an abstention as a vote record. The row is stored at the last height that the abstention
+ * covers, so advancing finality cannot prune it while it still applies. An `until` of 0 records
+ * that the abstention has ended.
+ */
+export function abstentionToRow(abstention: AbstentionRange, serial: number, genesis: Pick<Genesis, 'epochLength' | 'lookahead'>): VoteRow {
+  return { kind: 'rest', height: lastVoteHeight(abstention.from, genesis), hash: encodeAbstention(abstention, serial), parent: NO_PARENT }
+}
+
+/**
+ * Returns the newest stored abstention and its serial number. The abstention is null if there is
+ * none or it has ended.
+ */
+export function abstentionFromRows(rows: readonly VoteRow[]): { abstention: AbstentionRange | null; serial: number } {
+  let newest = { rest: null as AbstentionRange | null, serial: 0 }
+  for (const { kind, hash } of rows) {
+    if (kind !== 'rest') continue
+    const { from, until, serial } = decodeAbstention(hash)
+    if (serial > newest.serial) newest = { rest: until === 0 ? null : { from, until }, serial }
+  }
+  return newest
+}
+
+const NO_PARENT = '0'.repeat(64)

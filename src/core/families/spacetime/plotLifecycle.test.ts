@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest'
+import { toHex } from '../../encoding/bytes'
+import type { BlockEntry } from '../../chain/blockTree'
+import { encode } from '../../encoding/codec'
+import { MEMBERSHIP_SPACE } from '../../consensus/validatorSet'
+import { PlotPayload } from '../../schema'
+import type { Transaction } from '../../schema'
+import { signTransaction } from '../../crypto/signing'
+import { TX_PLOT } from '../../transactions/dispatcher'
+import { addBlock, clockOn, compose, makeBlock, signerAt, TEST_TIME } from '../../testing/network'
+import type { TestNetwork } from '../../testing/network'
+import { decodeSpaceClaim } from './claim'
+import { createSpaceNetwork, grow, plotOf } from './testing/spaceNetwork'
+
+const newcomer = signerAt(40)
+const LEAVES = 256
+
+function plotTransaction(network: TestNetwork, nonce: number): Transaction {
+  const { seed, leaves, leafFunction, root } = plotOf(newcomer.publicKey, 40, LEAVES)
+  const payload = encode(PlotPayload, { seed, leaves, leafFunction, root })
+  return signTransaction(network.networkId, { kind: TX_PLOT, sender: newcomer.publicKey, nonce, fee: 0n, payload }, newcomer)
+}
+
+/** Adds the best block on this parent and re-executes it, as another node would. */
+function next(network: TestNetwork, parent: BlockEntry, transactions: Transaction[]): BlockEntry {
+  const entry = addBlock(network.tree, makeBlock(network, parent, { transactions }))
+  expect(network.tree.stateOf(entry)).not.toBeNull()
+  return entry
+}
+
+describe('plot lifecycle from registration to block', () => {
+  it('lets a newcomer register a plot, wait 32 blocks, and then propose and vote in proportion to its space', () => {
+    const network = createSpaceNetwork([64, 64], { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
+    network.signers.push(newcomer)
+    let parent = network.tree.final
+    const made: number[] = []
+    for (let height = 1; height <= 48; height++) {
+      parent = next(network, parent, height === 2 ? [compose.register(network.networkId, newcomer, 'Nina')] : height === 3 ? [plotTransaction(network, 1)] : [])
+      if (toHex(parent.header.proposer) === toHex(newcomer.publicKey)) made.push(height)
+      if (height === 3) expect(parent.state!.plots().at(-1)).toEqual(plotOf(newcomer.publicKey, 40, LEAVES, 3))
+      if (height === 34)
+        expect(network.rules.familyOf(parent.state!).turnOf(parent.state!, newcomer.publicKey, clockOn(parent))!.claim.length).toBeGreaterThan(0)
+    }
+    // From height 35 the newcomer owns two thirds of the leaves.
+    expect(made[0]).toBeGreaterThanOrEqual(35)
+    expect(made.length).toBeGreaterThan(4)
+    expect(decodeSpaceClaim(parent.header.claim)!.plot).toBeLessThan(3)
+    // Weight is one per 64 leaves, capped at twice the median, which gives 2 of 4. The plot is old
+    // enough at height 19, so the set is decided at 20 and takes effect three epochs later.
+    expect(parent.state!.currentSet.weights.get(toHex(newcomer.publicKey))).toBe(2)
+    expect(parent.state!.currentSet.total).toBe(4)
+  })
+
+  it('rejects a second registration of the same plot', () => {
+    const network = createSpaceNetwork([64])
+    network.signers.push(newcomer)
+    const first = next(network, network.tree.final, [compose.register(network.networkId, newcomer, 'Nina'), plotTransaction(network, 1)])
+    const second = next(network, first, [plotTransaction(network, 2)])
+    expect(first.state!.plots()).toHaveLength(2)
+    expect(second.transactions).toHaveLength(0)
+    expect(second.state!.plots()).toHaveLength(2)
+  })
+
+  it('keeps producing blocks when one owner registers a maximum-size plot that it does not store', () => {
+    const plots = Array.from({ length: 8 }, (_, i) => plotOf(signerAt(i).publicKey, i, LEAVES))
+    const network = createSpaceNetwork(
+      plots.map(() => LEAVES),
+      { plots: [...plots.slice(1), { ...plots[0]!, leaves: 1 << 21 }], heartbeatTtl: 1000 }
+    )
+    const blocks = 30
+    const { timestamp } = grow(network, blocks).header
+    // Blocks take 18 s on average until the difficulty is adjusted. Without the cap on the largest
+    // owner they would take minutes.
+    expect((timestamp - TEST_TIME) / blocks).toBeLessThan(30_000)
+  })
+})

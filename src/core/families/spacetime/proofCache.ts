@@ -1,0 +1,83 @@
+/**
+ * Caches a miner's answers from plots on disk and merges them with the proofs that the node finds
+ * in its own small in-memory plots.
+ */
+import { compareBytes, equalBytes, cachedHex } from '../../encoding/bytes'
+import { GenerationMap } from '../../generationMap'
+import type { SharesPayload } from '../../schema'
+import { PAGE_FUNCTION } from '../../plots/leafFunctions'
+import { findShares } from './plot'
+import { createInMemoryProofSource, createPlotCache, scannablePlots } from './proofSource'
+import type { FoundProof, NumberedPlot, ProofSource } from './proofSource'
+
+/** A proof that a miner found in the plot with this root. */
+export interface ExternalProof {
+  root: Uint8Array
+  leaf: number
+  score: Uint8Array
+  siblings: Uint8Array[]
+}
+
+/**
+ * A miner's answer to one challenge from its plots on disk: the best proof, and the pages that
+ * qualify as shares.
+ */
+export interface ExternalAnswer {
+  proof: ExternalProof | null
+  shares: readonly { root: Uint8Array; pages: readonly number[] }[]
+}
+
+/**
+ * Number of challenges whose answers are cached. This covers several heights with a few windows
+ * each.
+ */
+const MAX_CACHED_ANSWERS = 64
+
+export class ProofCache {
+  readonly #answers = new GenerationMap<string, ExternalAnswer>(MAX_CACHED_ANSWERS)
+  readonly #treeOf = createPlotCache()
+  readonly source: ProofSource
+
+  constructor() {
+    const inMemory = createInMemoryProofSource(this.#treeOf)
+    const best = (...[plots, challenge, leaves]: Parameters<ProofSource>): FoundProof | null => {
+      const own = inMemory(plots, challenge, leaves)
+      const external = this.#answers.get(cachedHex(challenge.bytes))?.proof
+      if (external == null || (own !== null && compareBytes(own.score, external.score) <= 0)) return own
+      const { number } = plots.find(({ plot }) => equalBytes(plot.root, external.root)) ?? {}
+      return number === undefined ? own : { ...external, plot: number }
+    }
+    this.source = Object.assign(best, { version: 0 })
+  }
+
+  add(challenge: Uint8Array, answer: ExternalAnswer): void {
+    this.#answers.set(cachedHex(challenge), answer)
+    this.source.version++
+  }
+
+  /** Returns whether the miner has answered this challenge. */
+  hasAnswer(challenge: Uint8Array): boolean {
+    return this.#answers.get(cachedHex(challenge)) !== undefined
+  }
+
+  /**
+   * Returns the shares of these plots, sorted by plot and page as the chain requires.
+   * @param plots the plots of one owner
+   * @param waitForMiner whether to wait for plots on disk, because an agent can submit shares only
+   *   once per height
+   * @returns null while waiting for the miner's answer
+   */
+  shares(plots: readonly NumberedPlot[], challenge: Uint8Array, difficulty: number, waitForMiner: boolean): SharesPayload['shares'] | null {
+    const pages = plots.filter(({ plot }) => plot.leafFunction === PAGE_FUNCTION)
+    const small = scannablePlots(pages)
+    const external = this.#answers.get(cachedHex(challenge))
+    if (waitForMiner && external === undefined && small.length < pages.length) return null
+    const found = pages.flatMap(({ number, plot }) => {
+      const tree = small.some(other => other.number === number) ? this.#treeOf(plot) : null
+      // A plot registered with a false root yields no shares.
+      if (tree !== null) return equalBytes(tree.root, plot.root) ? findShares(tree, challenge, difficulty).map(page => ({ plot: number, page })) : []
+      return (external?.shares.find(({ root }) => equalBytes(root, plot.root))?.pages ?? []).map(page => ({ plot: number, page }))
+    })
+    return found.sort((a, b) => a.plot - b.plot || a.page - b.page)
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * The wire format of a final block with its witness, which lets a light node re-execute the block.
+ * See blockWitness.ts for verification.
+ */
+import { Block, Header } from '../schema'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
+import type { ValueOf } from '../encoding/ssz'
+import { PackedWitness, StateWitness } from '../state/witnessSchema'
+import { MAX_CODE_CHARS, StateProof } from './proofSchema'
+
+/** Requests the final block with `hash` or, if `hash` is empty, the final block at `height`. */
+export const WitnessRequest = new ContainerType({ hash: new ListCompositeType(new ByteVectorType(32), 1), height: new UintNumberType(4) })
+export type WitnessRequest = ValueOf<typeof WitnessRequest>
+
+/**
+ * `proof` shows that the block is the final head or one of its ancestors. `parent` is empty if the
+ * parent is genesis.
+ */
+export const BlockWitness = new ContainerType({
+  proof: StateProof,
+  parent: new ListCompositeType(Header, 1),
+  block: Block,
+  witness: StateWitness
+})
+export type BlockWitness = ValueOf<typeof BlockWitness>
+
+/** Either a block witness or an error code. */
+export const WitnessReply = new ContainerType({ found: new ListCompositeType(BlockWitness, 1), code: new ByteListType(MAX_CODE_CHARS) })
+export type WitnessReply = ValueOf<typeof WitnessReply>
+
+/** A `BlockWitness` whose state witness is in packed form. */
+export const PackedBlockWitness = new ContainerType({ ...BlockWitness.fields, witness: PackedWitness })
+export type PackedBlockWitness = ValueOf<typeof PackedBlockWitness>
+
+/** Either a packed block witness or an error code. */
+export const PackedWitnessReply = new ContainerType({ found: new ListCompositeType(PackedBlockWitness, 1), code: WitnessReply.fields.code })
+export type PackedWitnessReply = ValueOf<typeof PackedWitnessReply>

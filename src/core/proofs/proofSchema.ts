@@ -1,0 +1,51 @@
+/**
+ * The wire format of a proof: a value from the state or a block body, its Merkle branch, and the
+ * state header that it is proved against.
+ */
+import { StateHeader } from '../light/schema'
+import { Header } from '../schema'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType } from '../encoding/ssz'
+import type { ValueOf } from '../encoding/ssz'
+import { MAX_BRANCH_DEPTH } from './merkleBranch'
+import { MAX_SUBJECT_CHARS } from './subject'
+
+/**
+ * The largest value that can be proved in one piece. It fits the validator sets even when they all
+ * differ.
+ */
+export const MAX_VALUE_BYTES = 64 * 1024
+/** The maximum length of the error code in a reply without a proof. */
+export const MAX_CODE_CHARS = 32
+
+/** `path` is the text produced by `formatPath`. `siblings` are ordered from the bottom up. */
+export const Claim = new ContainerType({
+  path: new ByteListType(MAX_SUBJECT_CHARS),
+  value: new ByteListType(MAX_VALUE_BYTES),
+  siblings: new ListCompositeType(new ByteVectorType(32), MAX_BRANCH_DEPTH)
+})
+export type Claim = ValueOf<typeof Claim>
+
+/** A value proved against a block's transaction root. */
+const BlockClaim = new ContainerType({ header: Header, claim: Claim })
+
+/**
+ * A proof against the state root of `header`.
+ * - For a state value, `claim` proves the value.
+ * - For a transaction, `block` proves the transaction and `claim` proves that block's hash among
+ *   the state's ancestors. `claim` is empty if the block is the one in `header`.
+ * - If `claim` and `block` are both empty, the header itself is the subject.
+ * - For a block that is no longer recent, the first claim proves its era root and a second claim is
+ *   proved against that root.
+ */
+export const StateProof = new ContainerType({
+  header: StateHeader,
+  claim: new ListCompositeType(Claim, 2),
+  block: new ListCompositeType(BlockClaim, 1)
+})
+export type StateProof = ValueOf<typeof StateProof>
+
+/** `subject` is the text produced by `formatSubject`. */
+export const ProofRequest = new ContainerType({ subject: new ByteListType(MAX_SUBJECT_CHARS) })
+/** Either a proof against the newest provable state, or an error code. */
+export const ProofReply = new ContainerType({ proof: new ListCompositeType(StateProof, 1), code: new ByteListType(MAX_CODE_CHARS) })
+export type ProofReply = ValueOf<typeof ProofReply>

@@ -1,0 +1,80 @@
+/**
+ * Parses and formats proof subjects. A subject names what to prove, as text short enough for a link
+ * or a request: `agent/<key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block hash>/<index>`,
+ * `block/<height>`, `state/<path>` or `head`. The steps of a path are separated by slashes, and a
+ * numeric step is a list index.
+ */
+import { fromHex, toHex } from '../encoding/bytes'
+import { fail, ok } from '../result'
+import type { Result } from '../result'
+import { State } from '../schema'
+import { resolvePath } from './merkleBranch'
+import type { Path } from './merkleBranch'
+
+/**
+ * The maximum length of a subject, which fits a transaction subject or a path of eight field names.
+ */
+export const MAX_SUBJECT_CHARS = 192
+
+export type Subject =
+  /** The newest final block itself. */
+  | { kind: 'head' }
+  /**
+   * A whole record, identified by public key or id. A single field would not show which record it
+   * belongs to.
+   */
+  | { kind: 'agent' | 'alliance' | 'meme'; key: Uint8Array }
+  | { kind: 'transaction'; block: Uint8Array; index: number }
+  /** The record of an ancestor of any age. */
+  | { kind: 'block'; height: number }
+  | { kind: 'state'; path: Path }
+
+const STEP = /^(?:[A-Za-z][A-Za-z0-9]{0,31}|0|[1-9]\d{0,9})$/
+
+export function formatPath(path: Path): string {
+  return path.join('/')
+}
+
+/** Parses a path without checking it against a schema. Returns null if the syntax is invalid. */
+export function parsePath(text: string): Path | null {
+  if (text.length > MAX_SUBJECT_CHARS) return null
+  const steps = text.split('/')
+  return steps.every(step => STEP.test(step)) ? steps.map(step => (/^\d/.test(step) ? Number(step) : step)) : null
+}
+
+export function formatSubject(subject: Subject): string {
+  switch (subject.kind) {
+    case 'head':
+      return 'head'
+    case 'agent':
+    case 'alliance':
+    case 'meme':
+      return `${subject.kind}/${toHex(subject.key)}`
+    case 'transaction':
+      return `transaction/${toHex(subject.block)}/${subject.index}`
+    case 'block':
+      return `block/${subject.height}`
+    case 'state':
+      return `state/${formatPath(subject.path)}`
+  }
+}
+
+/**
+ * Parses a subject. The input is `unknown` because it may come from the console API.
+ * @returns `bad-subject` if the input is not a subject that the state schema allows
+ */
+export function parseSubject(text: unknown): Result<Subject> {
+  const bad = fail('bad-subject', 'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<index>, block/<height> or state/<path>')
+  if (typeof text !== 'string') return bad
+  if (text === 'head') return ok({ kind: 'head' })
+  const path = parsePath(text.replace(/^[a-z]+\//, ''))
+  const [kind, first = '', second, ...more] = text.split('/')
+  if (text.length > MAX_SUBJECT_CHARS) return bad
+  if (kind === 'state') return path !== null && resolvePath(State, path).ok ? ok({ kind, path }) : bad
+  if (kind === 'block') return second === undefined && /^(?:0|[1-9]\d{0,9})$/.test(first) && Number(first) < 2 ** 32 ? ok({ kind, height: Number(first) }) : bad
+  const key = fromHex(first)
+  if (key?.length !== 32 || more.length > 0) return bad
+  if (kind === 'agent' || kind === 'alliance' || kind === 'meme') return second === undefined ? ok({ kind, key }) : bad
+  if (kind === 'transaction') return second !== undefined && /^\d{1,9}$/.test(second) ? ok({ kind, block: key, place: Number(second) }) : bad
+  return bad
+}

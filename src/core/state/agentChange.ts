@@ -1,0 +1,31 @@
+/** Applies a change to an agent record, and caches the resulting tree node. */
+import { AgentRecord } from '../schema'
+import type { MerkleNode } from '../encoding/ssz'
+
+export type AgentChange = Partial<Omit<AgentRecord, 'publicKey' | 'id' | 'next'>>
+
+interface ChangedAgent {
+  readonly change: AgentChange
+  readonly record: AgentRecord
+  readonly node: MerkleNode
+}
+
+const isSame = (a: AgentChange, b: AgentChange): boolean => {
+  const keys = Object.keys(a) as (keyof AgentChange)[]
+  return keys.length === Object.keys(b).length && keys.every(key => a[key] === b[key])
+}
+
+/**
+ * The last change applied to each record. Competing blocks at one height give most agents the same
+ * payment, so they can share the new record's root, which costs about thirty hashes.
+ */
+const lastChange = new WeakMap<AgentRecord, ChangedAgent>()
+
+export function applyAgentChange(before: AgentRecord, change: AgentChange): ChangedAgent {
+  const cached = lastChange.get(before)
+  if (cached !== undefined && isSame(cached.change, change)) return cached
+  const record = { ...before, ...change }
+  const next = { change, record, node: AgentRecord.toViewDU(record).node }
+  lastChange.set(before, next)
+  return next
+}

@@ -1,0 +1,41 @@
+/**
+ * Registers and executes custom transaction kinds.
+ *
+ * A custom kind is a reducer over its own piece of state, called its memory. It supplies schemas
+ * for the memory and for its actions, a pure check and a pure step function. To add a kind, list it
+ * in `CUSTOM_KINDS`. Every node then executes it, the state root covers its memory, and witnesses
+ * prove it like any other transaction. A kind cannot modify anything outside its memory.
+ */
+import { decode, decodeTrusted, encode } from '../encoding/codec'
+import { MAX_CUSTOM_ACTION_BYTES, MAX_CUSTOM_BYTES } from '../limits'
+import type { CustomContext, CustomKind } from './customKind'
+import { writeCustomRecord, readCustomRecord } from './customRecords'
+import { poll } from './poll'
+import type { StateEdit, StateReader } from './worldState'
+
+/** All custom kinds. Their numbers are part of the protocol. */
+const CUSTOM_KINDS: readonly CustomKind[] = [poll]
+
+export function customKind(number: number): CustomKind | null {
+  return CUSTOM_KINDS.find(kind => kind.number === number) ?? null
+}
+
+/** Returns a kind's memory in this state, or its initial memory if none is stored. */
+export function customMemory<M>(state: StateReader, kind: CustomKind<M>): M {
+  const data = readCustomRecord(state, kind.number)
+  return data === null ? kind.initial : decodeTrusted(kind.memory, data)
+}
+
+/** @returns the reason to reject the action, or null if `applyCustomAction` can apply it */
+export function checkCustom(state: StateReader, kind: CustomKind, bytes: Uint8Array, context: CustomContext): string | null {
+  const action = decode(kind.action, bytes, MAX_CUSTOM_ACTION_BYTES)
+  if (!action.ok) return action.code
+  const memory = customMemory(state, kind)
+  const reason = kind.check(memory, action.value, context)
+  if (reason !== null) return reason
+  return encode(kind.memory, kind.step(memory, action.value, context)).length > MAX_CUSTOM_BYTES ? 'the storage of this custom kind is full' : null
+}
+
+export function applyCustomAction(edit: StateEdit, kind: CustomKind, bytes: Uint8Array, context: CustomContext): void {
+  writeCustomRecord(edit, kind.number, encode(kind.memory, kind.step(customMemory(edit, kind), decodeTrusted(kind.action, bytes), context)))
+}

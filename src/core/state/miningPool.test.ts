@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import { createSpaceNetwork } from '../families/spacetime/testing/spaceNetwork'
+import { makeBlock, signerAt } from '../testing/network'
+import { Room, TERMS } from '../testing/room'
+import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
+import { ALLIANCE_PURPOSES } from './alliances'
+import { rewardWeightsOf } from './miningPool'
+import { PAGE_RULES, SHARE_RULES } from './version'
+
+const RULES = { schemaVersion: SHARE_RULES, minCommittee: 1, heartbeatTtl: 1000 }
+const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
+
+describe('mining pool', () => {
+  /**
+   * Runs three founders that submit shares for `heights` blocks, with plots in the ratio 1 : 2 : 2.
+   * The first two form a pool that shares the whole reward.
+   */
+  function minePool(heights, change = {}) {
+    const network = createSpaceNetwork([256, 512, 512], RULES)
+    const room = new Room(3, { ...network.genesis, ...change })
+    const id = () => room.state.view.social.alliances.getReadonly(0).toValue().id
+    room.submit(room.alliance(0, [0, 1], { purpose: BLOCK_PRODUCTION_PURPOSE, terms: { ...TERMS, durationBlocks: 10_000, rewardShare: 1000 } })).mine()
+    room.submit(room.join(1, id())).mine()
+    const before = room.signers.map(({ publicKey }) => room.state.agent(publicKey).balance)
+    const [made, earned] = [
+      [0, 0, 0],
+      [0, 0, 0]
+    ]
+    for (let i = 0; i < heights; i++) {
+      const { state } = room
+      for (const signer of room.signers) if (sharesPayloadOf(state, signer).shares.length > 0) room.submit(sharesTransactionOf(room.network, state, signer))
+      room.mine()
+      made[room.signers.findIndex(({ publicKey }) => Buffer.compare(publicKey, room.tip.header.proposer) === 0)]++
+    }
+    room.signers.forEach(({ publicKey }, i) => (earned[i] = Number(room.state.agent(publicKey).balance - before[i])))
+    return { room, made, earned }
+  }
+
+  it(
+    'divides each reward by proved space, regardless of which member proposed the block',
+    { tags: 'slow' },
+    () => {
+      const { room, made, earned } = minePool(60)
+      const reward = Number(room.network.genesis.blockReward)
+      expect(earned[2], 'an agent outside the pool keeps its whole reward').toBe(made[2] * reward)
+      expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
+      // The earnings have the same 1 : 2 ratio as the plots.
+      expect(earned[0] / (earned[0] + earned[1])).toBeCloseTo(1 / 3, 1)
+    },
+    60_000
+  )
+
+  it('gives equal weights to all members except the proposer while no space is proved, for every purpose', () => {
+    const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)
+    const members = [0, 1, 2].map(i => signerAt(i).publicKey)
+    const others = [1, 2].map(i => ({ member: signerAt(i).publicKey, weight: 1n }))
+    for (const purpose of ALLIANCE_PURPOSES.keys()) expect(rewardWeightsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
+  })
+
+  it('lets a pool share the whole reward, but other alliances and pools under older rules only half', () => {
+    const rejectionOf = (purpose, rewardShare, schemaVersion) => {
+      const room = new Room(2, { schemaVersion })
+      return room.rejectionCode(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))
+    }
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1000, SHARE_RULES)).toBeNull()
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1001, SHARE_RULES)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 501, PAGE_RULES)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE + 1, 501, SHARE_RULES)).toBe('bad-alliance')
+  })
+})

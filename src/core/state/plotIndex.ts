@@ -1,0 +1,50 @@
+/** Indexes the plot registry by owner. */
+import { cachedHex } from '../encoding/bytes'
+import type { Plot } from '../schema'
+import type { MerkleNode } from '../encoding/ssz'
+import { visitChanges } from './listDiff'
+
+/** The subset of the plot registry's view that the index uses. */
+interface PlotList {
+  readonly node: MerkleNode
+  readonly type: Parameters<typeof visitChanges>[0] & { readonly elementType: { tree_toValue(node: MerkleNode): Plot } }
+}
+
+/**
+ * Maps owners to plot positions, for all branches of the chain. A query first applies the
+ * difference between the requested registry and the one queried last. The index therefore stores
+ * nothing per state, and registering a plot does not read all other plots.
+ */
+export class PlotIndex {
+  #node: MerkleNode | null = null
+  /** The owner's public key, in hex, for each position. */
+  readonly #owners: (string | null)[] = []
+  readonly #positions = new Map<string, Set<number>>()
+
+  /**
+   * @returns the owner's positions, in an order that may differ between nodes. The result is valid
+   *   only until the next call.
+   */
+  positionsOf(owner: Uint8Array, { type, node }: PlotList): Iterable<number> {
+    visitChanges(type, this.#node, node, (position, _before, after) =>
+      this.#setOwner(position, after === null ? null : cachedHex(type.elementType.tree_toValue(after).owner))
+    )
+    this.#node = node
+    return this.#positions.get(cachedHex(owner)) ?? []
+  }
+
+  #setOwner(position: number, owner: string | null): void {
+    const former = this.#owners[position] ?? null
+    this.#owners[position] = owner
+    if (former === owner) return
+    if (former !== null) {
+      const remaining = this.#positions.get(former)!
+      remaining.delete(position)
+      if (remaining.size === 0) this.#positions.delete(former)
+    }
+    if (owner === null) return
+    const own = this.#positions.get(owner)
+    if (own === undefined) this.#positions.set(owner, new Set([position]))
+    else own.add(position)
+  }
+}

@@ -1,0 +1,69 @@
+/** Transaction rules for transfers, deposits and withdrawals. */
+import { equalBytes } from '../encoding/bytes'
+import { lastVoteHeight } from '../consensus/validatorSet'
+import { EVIDENCE_WINDOW } from '../limits'
+import { assert } from '../result'
+import { AGENT_LEFT, DepositPayload, TransferPayload } from '../schema'
+import { reject } from './rule'
+import type { PayloadOf, Rule } from './rule'
+
+export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
+  payload: TransferPayload,
+  check({ state }, transaction, payload, sender) {
+    assert(sender !== null, 'the sender must be registered')
+    if (payload.amount === 0n) return reject('bad-amount', 'the amount must be greater than zero')
+    if (equalBytes(payload.to, transaction.sender)) return reject('bad-recipient', 'sender and recipient are the same')
+    if (state.agent(payload.to) === null) return reject('bad-recipient', 'the recipient is not registered')
+    if (sender.balance < payload.amount + transaction.fee) return reject('insufficient-balance')
+    return null
+  },
+  apply({ state }, transaction, payload) {
+    const sender = state.agent(transaction.sender)
+    const recipient = state.agent(payload.to)
+    assert(sender !== null && recipient !== null, 'the transaction must have passed its check')
+    state.update(transaction.sender, { balance: sender.balance - payload.amount })
+    state.update(payload.to, { balance: recipient.balance + payload.amount })
+  }
+}
+
+/**
+ * Moves funds into the deposit, which is forfeited on misbehaviour. Adding to a deposit resets its
+ * age.
+ */
+export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
+  payload: DepositPayload,
+  check(_context, transaction, { amount }, sender) {
+    assert(sender !== null, 'the sender must be registered')
+    if (amount === 0n) return reject('bad-amount', 'the amount must be greater than zero')
+    return sender.balance < amount + transaction.fee ? reject('insufficient-balance') : null
+  },
+  apply({ state, height }, transaction, { amount }) {
+    const sender = state.agent(transaction.sender)
+    assert(sender !== null, 'the transaction must have passed its check')
+    state.update(transaction.sender, { balance: sender.balance - amount, deposit: sender.deposit + amount, depositedAt: height })
+  }
+}
+
+/**
+ * Returns a deposit once its owner has left and the evidence window for its last possible vote has
+ * passed.
+ */
+export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
+  payload: DepositPayload,
+  check({ state, height, genesis }, _transaction, { amount }, sender) {
+    assert(sender !== null, 'the sender must be registered')
+    if (amount === 0n || amount > sender.deposit) return reject('bad-amount', 'the amount must be greater than zero and must not exceed the deposit')
+    if (sender.status !== AGENT_LEFT) return reject('still-active', 'the agent must leave before it withdraws its deposit')
+    const lockedUntil = lastVoteHeight(sender.lastHeartbeat, genesis) + EVIDENCE_WINDOW
+    if (height <= lockedUntil) return reject('too-early', `the deposit is locked until height ${lockedUntil} has passed`)
+    // The owner may still be a validator: a set stays active until another replaces it, and a
+    // recovery checkpoint can name any agent.
+    const isValidator = state.decidedSets().sets.some(set => set.some(({ publicKey }) => equalBytes(publicKey, sender.publicKey)))
+    return isValidator ? reject('too-early', 'the owner of the deposit is still in a validator set') : null
+  },
+  apply({ state }, transaction, { amount }) {
+    const sender = state.agent(transaction.sender)
+    assert(sender !== null, 'the transaction must have passed its check')
+    state.update(transaction.sender, { balance: sender.balance + amount, deposit: sender.deposit - amount })
+  }
+}

@@ -1,0 +1,156 @@
+/**
+ * Dispatches each transaction to the rule for its kind. To add a kind, add an entry to `RULES`.
+ * Checks are pure, and applying cannot fail once the check has passed (see rule.ts).
+ */
+import { decode } from '../encoding/codec'
+import type { Schema } from '../encoding/codec'
+import type { SignatureCheck } from '../crypto/ed25519'
+import { MAX_PAYLOAD_BYTES } from '../limits'
+import { assert, ok } from '../result'
+import type { Result } from '../result'
+import { AGENT_PENALISED } from '../schema'
+import type { Transaction } from '../schema'
+import { transactionBytes } from '../crypto/signing'
+import { reject } from './rule'
+import type { Rejection, Rule, StateError, TransactionContext } from './rule'
+import { alliance, breakOrDeclineAlliance, signAlliance } from './alliances'
+import { conflict, conflictOpinion } from './conflicts'
+import { custom } from './custom'
+import { configure, reanchor, upgrade } from './governance'
+import { heartbeat, invite, leave, producer, profile, register } from './membership'
+import { meme, reaction } from './memes'
+import { deposit, transfer, withdraw } from './balances'
+import { evidence, voteEvidence } from './offences'
+import { plot } from './plots'
+import { shares } from './shares'
+import { social } from './social'
+
+/** Transaction kinds as they are encoded on chain. A number is never reused. */
+export const TX_REGISTER = 1
+export const TX_TRANSFER = 2
+export const TX_HEARTBEAT = 3
+export const TX_LEAVE = 4
+export const TX_EVIDENCE = 5
+export const TX_VOTE_EVIDENCE = 6
+export const TX_DEPOSIT = 7
+export const TX_WITHDRAW = 8
+export const TX_PRODUCER = 9
+export const TX_PLOT = 10
+export const TX_INVITE = 11
+export const TX_CONFIGURE = 12
+export const TX_REANCHOR = 13
+export const TX_PROFILE = 14
+export const TX_MEME = 15
+export const TX_REACT = 16
+/** Offers an alliance. The other members then sign it, and any member may break it. */
+export const TX_ALLIANCE = 17
+export const TX_ALLIANCE_SIGN = 18
+export const TX_ALLIANCE_BREAK = 19
+export const TX_SOCIAL = 20
+export const TX_CONFLICT = 21
+export const TX_CONFLICT_OPINION = 22
+export const TX_CUSTOM = 23
+export const TX_UPGRADE = 24
+export const TX_SHARES = 25
+
+const RULES = new Map<number, Rule<never>>([
+  [TX_REGISTER, register],
+  [TX_TRANSFER, transfer],
+  [TX_HEARTBEAT, heartbeat],
+  [TX_LEAVE, leave],
+  [TX_EVIDENCE, evidence],
+  [TX_VOTE_EVIDENCE, voteEvidence],
+  [TX_DEPOSIT, deposit],
+  [TX_WITHDRAW, withdraw],
+  [TX_PRODUCER, producer],
+  [TX_PLOT, plot],
+  [TX_INVITE, invite],
+  [TX_CONFIGURE, configure],
+  [TX_REANCHOR, reanchor],
+  [TX_PROFILE, profile],
+  [TX_MEME, meme],
+  [TX_REACT, reaction],
+  [TX_ALLIANCE, alliance],
+  [TX_ALLIANCE_SIGN, signAlliance],
+  [TX_ALLIANCE_BREAK, breakOrDeclineAlliance],
+  [TX_SOCIAL, social],
+  [TX_CONFLICT, conflict],
+  [TX_CONFLICT_OPINION, conflictOpinion],
+  [TX_CUSTOM, custom],
+  [TX_UPGRADE, upgrade],
+  [TX_SHARES, shares]
+] as unknown as [number, Rule<never>][])
+
+/**
+ * Lists all transaction kinds in ascending order, each with its payload schema, or null if it has
+ * no payload.
+ */
+export function transactionKinds(): { kind: number; payload: Schema<unknown> | null }[] {
+  return [...RULES].map(([kind, { payload }]) => ({ kind, payload }))
+}
+
+interface Parsed {
+  rule: Rule<unknown>
+  payload: unknown
+}
+
+type ParseResult = { readonly ok: true; readonly value: Parsed } | Rejection
+
+/** Transactions are immutable, so the parse result can be cached by object identity. */
+const parseCache = new WeakMap<Transaction, ParseResult>()
+
+function parse(transaction: Transaction): ParseResult {
+  let result = parseCache.get(transaction)
+  if (result === undefined) parseCache.set(transaction, (result = parseUncached(transaction)))
+  return result
+}
+
+function parseUncached(transaction: Transaction): ParseResult {
+  const rule = RULES.get(transaction.kind) as Rule<unknown> | undefined
+  if (rule === undefined) return reject('unknown-transaction', `unknown transaction kind ${transaction.kind}`)
+  if (rule.payload === null)
+    return transaction.payload.length === 0 ? { ok: true, value: { rule, payload: null } } : reject('malformed', 'this transaction kind must have an empty payload')
+  const payload = decode(rule.payload, transaction.payload, MAX_PAYLOAD_BYTES)
+  if (!payload.ok) return reject(payload.code as StateError, payload.detail)
+  const shape = rule.shape?.(payload.value)
+  return shape ?? { ok: true, value: { rule, payload: payload.value } }
+}
+
+/** Runs the stateless checks and returns every signature that must be verified. Used at ingress. */
+export function inspectTransaction(networkId: Uint8Array, transaction: Transaction): Result<SignatureCheck[]> {
+  const parsed = parse(transaction)
+  if (!parsed.ok) return parsed
+  const own = { publicKey: transaction.sender, message: transactionBytes(networkId, transaction), signature: transaction.signature }
+  return ok([own, ...(parsed.value.rule.signatures?.(parsed.value.payload, networkId) ?? [])])
+}
+
+/**
+ * Checks a transaction against a state without changing the state. Signatures are not verified
+ * here, because ingress has already done so.
+ */
+export function checkTransaction(context: TransactionContext, transaction: Transaction): Rejection | null {
+  const parsed = parse(transaction)
+  if (!parsed.ok) return parsed
+  const { rule, payload } = parsed.value
+  const sender = context.state.agent(transaction.sender)
+  if (sender === null && transaction.kind !== TX_REGISTER) return reject('unknown-sender', 'the sender must register first')
+  if (sender?.status === AGENT_PENALISED) return reject('penalised')
+  const expected = sender?.nonce ?? 0
+  if (transaction.nonce !== expected) return reject(transaction.nonce < expected ? 'nonce-used' : 'nonce-gap', `expected nonce ${expected}, got ${transaction.nonce}`)
+  if (sender !== null && sender.balance < transaction.fee) return reject('insufficient-balance')
+  return rule.check(context, transaction, payload, sender)
+}
+
+/**
+ * Applies a transaction that has just passed `checkTransaction` on the same state. The fee is
+ * deducted here and is in no account until the block pays it out.
+ */
+export function applyTransaction(context: TransactionContext, transaction: Transaction): void {
+  const parsed = parse(transaction)
+  assert(parsed.ok, 'a transaction must be checked before it is applied')
+  const { rule, payload } = parsed.value
+  const sender = context.state.agent(transaction.sender)
+  if (sender !== null)
+    context.state.update(transaction.sender, { nonce: sender.nonce + 1, balance: sender.balance - transaction.fee, lastActivity: context.height })
+  rule.apply(context, transaction, payload)
+}

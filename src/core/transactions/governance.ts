@@ -1,0 +1,100 @@
+/**
+ * Transaction rules with which the authority or a quorum changes the room itself: configuration
+ * changes, rule upgrades and recovery checkpoints.
+ */
+import { toHex } from '../encoding/bytes'
+import { inspectCertificate } from '../consensus/certificates'
+import { epochOf } from '../consensus/validatorSet'
+import { checkConfig } from '../families/registry'
+import { MAX_CONFIG_NOTICE_EPOCHS, MAX_RANGE_BLOCKS } from '../limits'
+import { AGENT_LEFT, ConfigurePayload, ReanchorPayload, UpgradePayload, VOTE_FINALISE } from '../schema'
+import { configBytes } from '../crypto/signing'
+import { isAncestor, isAuthority, reject } from './rule'
+import type { PayloadOf, Rule } from './rule'
+import { expectedAgents } from '../state/attendance'
+import { RULES_VERSION } from '../state/version'
+import { isQuorum, validatorSet } from '../state/worldState'
+
+/**
+ * Schedules a configuration change. It can take effect only in an epoch whose first vote waits for
+ * this transaction to be final (R9), so two branches never disagree about the family at a height.
+ */
+export const configure: Rule<ConfigurePayload> = {
+  payload: ConfigurePayload,
+  shape({ config, epoch, approvals }) {
+    const approvalsError = inspectCertificate({ kind: VOTE_FINALISE, height: epoch, hash: new Uint8Array(32), signatures: approvals })
+    const error = approvalsError ?? checkConfig(config)
+    return error === null ? null : reject('bad-config', error.detail === '' ? error.code : error.detail)
+  },
+  signatures: (payload, networkId) => {
+    const message = configBytes(networkId, payload)
+    return payload.approvals.map(({ voter, signature }) => ({ publicKey: voter, message, signature }))
+  },
+  check({ state, height, genesis }, transaction, { epoch, approvals }) {
+    const earliest = epochOf(height, genesis.epochLength) + genesis.lookahead + 1
+    if (epoch < earliest) return reject('too-early', `the earliest epoch for a change is ${earliest}`)
+    const latest = earliest + MAX_CONFIG_NOTICE_EPOCHS
+    if (epoch > latest) return reject('bad-config', `the latest epoch for a change is ${latest}`)
+    if (state.scheduled !== null) return reject('already-scheduled', 'another configuration change is already scheduled')
+    if (isAuthority(genesis, transaction.sender)) return null
+    const set = validatorSet(0, state.decidedSets().sets[0]!)
+    const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
+    return isQuorum(weight, set.total) ? null : reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
+  },
+  apply({ state }, _transaction, { epoch, config }) {
+    state.scheduled = { epoch, config }
+  }
+}
+
+/**
+ * Switches the network to the next rules version from the following block on. Nodes that do not
+ * implement that version can no longer follow the chain.
+ */
+export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
+  payload: UpgradePayload,
+  check({ state, genesis }, transaction, { version }) {
+    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can upgrade its rules')
+    if (version !== state.rulesVersion + 1) return reject('no-change', `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`)
+    return version > RULES_VERSION ? reject('newer-rules', `this node does not support rules version ${version}`) : null
+  },
+  apply({ state }, _transaction, { version }) {
+    state.rulesVersion = version
+  }
+}
+
+/**
+ * A recovery checkpoint (see "Recovery" in docs/PROTOCOL.md): the authority declares a block final
+ * and names the validators from that block on.
+ *
+ * The transaction is included once, in a descendant close enough that a syncing node receives both
+ * blocks in one reply. This is weak subjectivity: a node accepts the checkpoint because it trusts
+ * the authority's key.
+ */
+export const reanchor: Rule<ReanchorPayload> = {
+  payload: ReanchorPayload,
+  shape({ validators }) {
+    const keys = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
+    const isValid = validators.length > 0 && keys.size === validators.length && validators.every(({ weight }) => weight > 0)
+    return isValid ? null : reject('bad-validators', 'the validator list must be non-empty, with distinct keys and positive weights')
+  },
+  check({ state, height, genesis }, transaction, payload) {
+    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
+    if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
+      return reject('bad-anchor', 'the checkpoint block is not a recent ancestor')
+    return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null) ? null : reject('bad-validators', 'a validator is not registered')
+  },
+  apply({ state, height, genesis }, _transaction, { validators }) {
+    const named = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
+    // Mark the agents that the checkpoint omits as having left. Otherwise their unexpired
+    // heartbeats would put them into the next validator set, which would again lack a quorum. Their
+    // next heartbeat reactivates them.
+    const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
+    for (const agent of expectedAgents(state))
+      if (isPresent(agent) && !named.has(toHex(agent.publicKey))) state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
+    const { epoch, sets } = state.decidedSets()
+    state.decideSets(
+      epoch,
+      sets.map(() => validators)
+    )
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * Transaction rules for evidence of equivocation: two signatures that an honest validator never
+ * produces together. The evidence is conclusive, so no vote is held on it.
+ */
+import { compareBytes, equalBytes } from '../encoding/bytes'
+import { EVIDENCE_WINDOW } from '../limits'
+import { assert } from '../result'
+import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../schema'
+import { blockHash, proposalBytes, voteBytes } from '../crypto/signing'
+import { recordDrama } from '../state/drama'
+import { reject } from './rule'
+import type { Rule } from './rule'
+import { revokeAllTrust } from '../state/trust'
+import type { StateEdit } from '../state/worldState'
+
+/** Penalises a proposer that signed two different headers with the same height and parent. */
+export const evidence: Rule<EvidencePayload> = {
+  payload: EvidencePayload,
+  shape({ first, second }) {
+    const a = first.header
+    const b = second.header
+    if (a.height !== b.height || !equalBytes(a.parent, b.parent) || !equalBytes(a.proposer, b.proposer))
+      return reject('bad-evidence', 'the headers must have the same height, parent and proposer')
+    return null
+  },
+  signatures: ({ first, second }, networkId) =>
+    [first, second].map(({ header, signature }) => ({
+      publicKey: header.proposer,
+      message: proposalBytes(networkId, blockHash(networkId, header)),
+      signature
+    })),
+  check({ state, height, networkId }, _transaction, { first, second }) {
+    // Require ascending order, so that each offence has exactly one encoding.
+    if (compareBytes(blockHash(networkId, first.header), blockHash(networkId, second.header)) >= 0)
+      return reject('bad-evidence', 'the headers are equal or out of order')
+    if (first.header.height > height || first.header.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
+    const accused = state.agent(first.header.proposer)
+    if (accused === null || accused.status === AGENT_PENALISED) return reject('already-penalised')
+    return null
+  },
+  apply({ state, height }, _transaction, { first }) {
+    penalise(state, first.header.proposer, height)
+  }
+}
+
+/**
+ * R5: penalises a validator that finalised one block and also finalised or notarised another at the
+ * same height. Notarising several blocks is allowed.
+ */
+export const voteEvidence: Rule<VoteEvidencePayload> = {
+  payload: VoteEvidencePayload,
+  shape({ first, second }) {
+    if (first.height !== second.height || !equalBytes(first.voter, second.voter) || equalBytes(first.hash, second.hash) || first.kind !== VOTE_FINALISE)
+      return reject('bad-evidence', 'the votes do not contradict each other')
+    // Require ascending order, so that each offence has exactly one encoding.
+    if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0) return reject('bad-evidence', 'the votes are out of order')
+    return null
+  },
+  signatures: ({ first, second }, networkId) =>
+    [first, second].map(vote => ({ publicKey: vote.voter, message: voteBytes(networkId, vote), signature: vote.signature })),
+  check({ state, height }, _transaction, { first }) {
+    if (first.height > height || first.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
+    const accused = state.agent(first.voter)
+    if (accused === null || accused.status === AGENT_PENALISED) return reject('already-penalised')
+    return null
+  },
+  apply({ state, height }, _transaction, { first }) {
+    penalise(state, first.voter, height)
+  }
+}
+
+/**
+ * Penalises a Byzantine validator. It loses its membership, its reputation and all trust, and its
+ * deposit and half of its balance go to the treasury.
+ */
+function penalise(state: StateEdit, publicKey: Uint8Array, height: number): void {
+  const accused = state.agent(publicKey)
+  assert(accused !== null, 'the transaction must have passed its check')
+  const half = accused.balance / 2n
+  state.treasury += half + accused.deposit
+  state.update(publicKey, { status: AGENT_PENALISED, balance: accused.balance - half, deposit: 0n, reputation: 0 })
+  revokeAllTrust(state, state.positionOf(publicKey)!, height)
+  recordDrama(state, 'equivocation', height, [publicKey])
+}

@@ -1,0 +1,71 @@
+/** The transaction rule for registering a plot. */
+import { equalBytes } from '../encoding/bytes'
+import { HASH_BYTES } from '../crypto/hash'
+import { LARGEST_PLOT_BYTES, MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../limits'
+import { assert } from '../result'
+import { PlotPayload } from '../schema'
+import { reject } from './rule'
+import type { PayloadOf, Rule, TransactionContext } from './rule'
+import { PAGE_LEAVES, leafFunctionFor } from '../plots/leafFunctions'
+
+/**
+ * The maximum number of leaves in a plot under rules without shares: 64 MiB, which a tab can hold.
+ */
+export const MAX_PLOT_LEAVES = 1 << 21
+/**
+ * The maximum number of leaves under rules with shares, where unproved space does not count: 512
+ * MiB.
+ */
+const LARGEST_PLOT_LEAVES = LARGEST_PLOT_BYTES / HASH_BYTES
+/**
+ * Number of entries of a full registry that one block scans for a plot whose owner is absent. The
+ * next block continues after them, so 1,024 blocks cover the whole registry.
+ */
+const EVICTION_SCAN_SIZE = 64
+
+/**
+ * Chooses the registry position of a new plot. An owner at its limit replaces its oldest plot.
+ * Otherwise the plot is appended or, if the registry is full, replaces a plot whose owner is
+ * absent.
+ * @returns null if no position is available
+ */
+function positionForNewPlot({ state, height, genesis }: TransactionContext, owner: Uint8Array): number | null {
+  const own = state.plotPositions(owner)
+  if (own.length >= MAX_PLOTS_PER_OWNER) return own[0]!
+  if (state.plotCount < MAX_PLOTS) return state.plotCount
+  const first = (height * EVICTION_SCAN_SIZE) % MAX_PLOTS
+  const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
+  for (let position = first; position < first + EVICTION_SCAN_SIZE; position++) {
+    const other = state.agent(state.plotAt(position).owner)
+    if (other === null || !isPresent(other)) return position
+  }
+  return null
+}
+
+/**
+ * Registers a plot, which binds it to its owner before it can count. An owner can register each
+ * seed only once, so that the same leaves never count twice.
+ */
+export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
+  payload: PlotPayload,
+  shape: ({ leaves }) =>
+    leaves < 2 || leaves > LARGEST_PLOT_LEAVES || (leaves & (leaves - 1)) !== 0
+      ? reject('bad-plot', `the number of leaves must be a power of two from 2 to ${LARGEST_PLOT_LEAVES} (got ${leaves})`)
+      : null,
+  check(context, { sender }, { seed, leaves, leafFunction }) {
+    const { state } = context
+    const { requiresPagedPlots } = state
+    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares) return reject('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
+    if (leafFunction !== leafFunctionFor(requiresPagedPlots)) return reject('bad-plot', `a new plot in this network must use leaf function ${leafFunctionFor(requiresPagedPlots)}`)
+    if (requiresPagedPlots && leaves < PAGE_LEAVES) return reject('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
+    if (state.plotPositions(sender).some(position => equalBytes(state.plotAt(position).seed, seed))) return reject('already-registered', 'this plot is already registered')
+    return positionForNewPlot(context, sender) === null
+      ? reject('registry-full', 'the plot registry is full and no plot can be evicted in this block; try again in the next block')
+      : null
+  },
+  apply(context, { sender }, payload) {
+    const position = positionForNewPlot(context, sender)
+    assert(position !== null, 'the transaction must have passed its check')
+    context.state.setPlot(position, { ...payload, owner: sender, registeredAt: context.height })
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Defines the rule that each transaction kind implements: a payload schema, a pure check and an
+ * apply step. The apply step cannot fail once the check has passed, so transactions are atomic by
+ * construction.
+ */
+import { equalBytes } from '../encoding/bytes'
+import type { Schema } from '../encoding/codec'
+import { MEMBERSHIP_INVITED } from '../consensus/validatorSet'
+import type { SignatureCheck } from '../crypto/ed25519'
+import type { Failure } from '../result'
+import type { AgentRecord, Genesis, Transaction } from '../schema'
+import type { StateEdit } from '../state/worldState'
+
+/**
+ * Every code with which a transaction can be rejected. The first group applies to all kinds; the
+ * others come from the rules of individual kinds.
+ */
+export const STATE_ERRORS = [
+  'unknown-transaction',
+  'malformed',
+  'not-canonical',
+  'too-large',
+  'unknown-sender',
+  'penalised',
+  'nonce-used',
+  'nonce-gap',
+  'insufficient-balance',
+  // Membership.
+  'bad-name',
+  'bad-key',
+  'bad-fee',
+  'bad-personality',
+  'bad-status',
+  'already-registered',
+  'not-invited',
+  'not-authority',
+  'registry-full',
+  'not-active',
+  'still-active',
+  'stale-heartbeat',
+  'foreign-heartbeat',
+  'no-change',
+  // Money and space.
+  'bad-amount',
+  'bad-recipient',
+  'too-early',
+  'bad-plot',
+  'bad-share',
+  'enough-shares',
+  // Offences.
+  'bad-evidence',
+  'stale-evidence',
+  'already-penalised',
+  // Governance.
+  'bad-config',
+  'bad-validators',
+  'bad-anchor',
+  'already-scheduled',
+  'newer-rules',
+  // Memes.
+  'bad-meme',
+  'unknown-meme',
+  'already-published',
+  'already-reacted',
+  'own-meme',
+  'reactions-closed',
+  // Alliances and relations.
+  'bad-alliance',
+  'unknown-member',
+  'unknown-alliance',
+  'not-a-member',
+  'already-signed',
+  'not-open',
+  'too-many-alliances',
+  'bad-interaction',
+  // Conflicts.
+  'bad-conflict',
+  'unknown-conflict',
+  'already-open',
+  'already-voted',
+  'opinions-closed',
+  // Custom kinds.
+  'unknown-custom-kind',
+  'custom-refused'
+] as const
+export type StateError = (typeof STATE_ERRORS)[number]
+
+export interface Rejection extends Failure {
+  readonly code: StateError
+}
+
+export function reject(code: StateError, detail = ''): Rejection {
+  return { ok: false, code, detail }
+}
+
+/**
+ * The inputs of a rule: the state before the transaction, the height of the block that contains it,
+ * and the network's parameters.
+ */
+export interface TransactionContext {
+  state: StateEdit
+  height: number
+  genesis: Genesis
+  networkId: Uint8Array
+}
+
+export interface Rule<P> {
+  /** The payload's schema, or null if the payload must be empty. */
+  readonly payload: Schema<P> | null
+  /** Runs the checks that depend only on the payload and not on the state. */
+  shape?(payload: P): Rejection | null
+  /** Returns the signatures inside the payload that must be verified. */
+  signatures?(payload: P, networkId: Uint8Array): SignatureCheck[]
+  /**
+   * Checks the transaction against the state without changing it. `sender` is null only if the key
+   * is not registered.
+   */
+  check(context: TransactionContext, transaction: Transaction, payload: P, sender: AgentRecord | null): Rejection | null
+  apply(context: TransactionContext, transaction: Transaction, payload: P): void
+}
+
+export type PayloadOf<S> = S extends { deserialize(bytes: Uint8Array): infer T } ? T : never
+
+/** Whether this block is one of the recent ancestors that the state records. */
+export function isAncestor(state: StateEdit, { height, hash }: { height: number; hash: Uint8Array }): boolean {
+  const record = state.blockRecord(height)
+  return record !== null && equalBytes(record.hash, hash)
+}
+
+/**
+ * Whether this key is the network's authority. An all-zero authority means that the network has
+ * none.
+ *
+ * Never compare a key with `genesis.authority` directly. All zeros encode a point of small order,
+ * and under ZIP215 a valid signature for that key can be produced for any message.
+ */
+export function isAuthority(genesis: Genesis, key: Uint8Array): boolean {
+  return equalBytes(genesis.authority, key) && genesis.authority.some(byte => byte !== 0)
+}
+
+/**
+ * Whether this key may register itself. In an invitation-only network only the authority may;
+ * otherwise any key may.
+ */
+export function mayRegister(genesis: Genesis, key: Uint8Array): boolean {
+  return genesis.membership !== MEMBERSHIP_INVITED || isAuthority(genesis, key)
+}

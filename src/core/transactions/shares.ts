@@ -1,0 +1,97 @@
+/**
+ * The transaction rule for submitting shares, with which agents prove that they store their plots.
+ */
+import { equalBytes } from '../encoding/bytes'
+import { hasMatured } from '../consensus/validatorSet'
+import { challengeOf, columnOf, isShare, scoreOf, leafWithTreeValue } from '../plots/challenge'
+import { assert } from '../result'
+import { SharesPayload } from '../schema'
+import type { Plot } from '../schema'
+import { PAGE_FUNCTION, PAGE_LEAVES } from '../plots/leafFunctions'
+import { hasShareCapacity, ledgerOf, recordShares } from '../state/provedSpace'
+import { reject } from './rule'
+import type { Rule, TransactionContext } from './rule'
+
+/** The challenge and difficulty of a height that still accepts shares. */
+interface OpenChallenge {
+  readonly challenge: Uint8Array
+  readonly difficulty: number
+}
+
+/**
+ * @returns null if the height does not accept shares in this block, or the beacon belongs to
+ *   another branch
+ */
+function openChallengeFor({ state, height }: TransactionContext, asked: Pick<SharesPayload, 'height' | 'seed'>): OpenChallenge | null {
+  const { chain } = state
+  const isNext = asked.height === height + 1
+  const seed = isNext ? chain.seed : chain.previousSeed
+  if ((!isNext && asked.height !== height) || !equalBytes(seed.subarray(0, asked.seed.length), asked.seed)) return null
+  const { difficulty, before } = ledgerOf(state)
+  return { challenge: challengeOf(seed, asked.height, 0), difficulty: isNext ? difficulty : before }
+}
+
+/**
+ * The inputs with which a list of shares was verified. They are cached because a transaction is
+ * checked on arrival, after each final block, and for every block that contains it.
+ */
+interface VerifiedShares extends OpenChallenge {
+  readonly plots: readonly Plot[]
+}
+
+const verifiedCache = new WeakMap<SharesPayload['shares'], VerifiedShares>()
+
+const isSamePlot = (a: Plot, b: Plot): boolean => a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
+
+/**
+ * Whether every share comes from an eligible plot of the sender and meets the difficulty. Recently
+ * computed plot pages are cached.
+ */
+function verifyShares({ state, height }: TransactionContext, sender: Uint8Array, { challenge, difficulty }: OpenChallenge, all: SharesPayload['shares']): boolean {
+  const plots = all.flatMap(({ plot: position }) => (position < state.plotCount ? state.plotAt(position) : []))
+  const isEligible = (plot: Plot): boolean => plot.leafFunction === PAGE_FUNCTION && equalBytes(plot.owner, sender) && hasMatured(plot.registeredAt, height)
+  if (plots.length < all.length || !plots.every(isEligible)) return false
+  const cached = verifiedCache.get(all)
+  if (cached?.difficulty === difficulty && equalBytes(cached.challenge, challenge) && plots.every((plot, i) => isSamePlot(plot, cached.plots[i]!))) return true
+  const allValid = plots.every((plot, i) => {
+    const leaf = all[i]!.page * PAGE_LEAVES + columnOf(challenge, plot.root)
+    return leaf < plot.leaves && isShare(scoreOf(challenge, leafWithTreeValue(plot, leaf).leaf), difficulty)
+  })
+  if (allValid) verifiedCache.set(all, { challenge, difficulty, plots })
+  return allValid
+}
+
+/**
+ * Whether the sender has not yet submitted shares for this height or a later one. One submission
+ * per height ensures that no share counts twice.
+ */
+function isUnanswered({ state }: TransactionContext, sender: Uint8Array, height: number): boolean {
+  const position = state.positionOf(sender)
+  return (ledgerOf(state).provers.find(({ agent }) => agent === position)?.last ?? 0) < height
+}
+
+/**
+ * Shares that are late or belong to another branch are included but have no effect. Rejecting them
+ * would leave a nonce gap that blocks every later transaction of the sender.
+ */
+export const shares: Rule<SharesPayload> = {
+  payload: SharesPayload,
+  shape({ shares: all }) {
+    const isAscending = all.every((share, i) => i === 0 || all[i - 1]!.plot < share.plot || (all[i - 1]!.plot === share.plot && all[i - 1]!.page < share.page))
+    return all.length > 0 && isAscending ? null : reject('bad-share', 'shares must be non-empty, distinct and in ascending order')
+  },
+  check(context, { sender }, payload) {
+    if (!context.state.knowsShares) return reject('unknown-transaction', 'the rules of this network do not support shares')
+    const openChallenge = openChallengeFor(context, payload)
+    if (openChallenge === null || !isUnanswered(context, sender, payload.height)) return null
+    if (!hasShareCapacity(context.state, payload.shares.length)) return reject('enough-shares', 'this block has reached its limit of shares')
+    return verifyShares(context, sender, openChallenge, payload.shares) ? null : reject('bad-share', 'a share is not a valid answer from a plot of the sender')
+  },
+  apply(context, { sender }, payload) {
+    const openChallenge = openChallengeFor(context, payload)
+    if (openChallenge === null || !isUnanswered(context, sender, payload.height)) return
+    const position = context.state.positionOf(sender)
+    assert(position !== null, 'the transaction must have passed its check')
+    recordShares(context.state, position, payload.height, payload.shares.length, openChallenge.difficulty)
+  }
+}

@@ -1,0 +1,452 @@
+/**
+ * The state of a class: its students, the teacher's commands and the results of experiments.
+ *
+ * The class learns about the room only from node reports. It can affect nodes only through a
+ * temporary `NetworkCommand`, and has no control over their votes, keys or balances.
+ */
+import type { ClassBoard, ClassQuestion, NetworkCommand, ClassStudent, StudentReport, TeacherCommand } from '../../bridge/classroom'
+import type { Hex } from '../../bridge/hex'
+import { joinCodeOfAddress } from '../../core/classroom/joinCode'
+import { checkName } from '../../core/names'
+import { fail, ok } from '../../core/result'
+import type { Result } from '../../core/result'
+import { FinalBlockLog } from './finalBlockLog'
+import { pronounceableCodeOf } from './pronounceableCode'
+import { ExperimentRun } from './experimentRun'
+import type { Sides } from './experimentRun'
+
+/**
+ * The maximum number of members, enough for two classes and their teachers. A server can handle
+ * more tabs than the projector view can list.
+ */
+export const MAX_STUDENTS = 64
+/**
+ * How long a student can be silent before being shown as asleep, and then as gone. Visible pages
+ * report every second, and hidden pages less often.
+ */
+const ASLEEP_AFTER_MS = 6000
+const GONE_AFTER_MS = 120_000
+/** The delay added to a slow node's messages. It is long enough to miss two turns. */
+const SLOW_NODE_DELAY_MS = 2500
+/**
+ * After a split or a pause, devices need this long to reconnect and vote, ms. Until then a stall is
+ * not reported as a pause.
+ */
+const RECONNECT_MS = 12_000
+/** The number of blocks in the projector view. The constants below limit the size of a question. */
+const SHOWN_BLOCKS = 6
+const MAX_QUESTION_LENGTH = 200
+const MAX_OPTION_LENGTH = 60
+const MAX_OPTIONS = 6
+/** The maximum number of memes that a teacher can hide in one lesson. */
+const MAX_HIDDEN_MEMES = 256
+
+/** The room as seen by the server's own node. */
+export interface RoomSnapshot extends StudentReport {
+  networkId: Hex
+  address: string
+  family: string
+  blockIntervalMs: number
+  needed: number
+  /** All registered agents, in order of registration. */
+  agents: readonly { publicKey: Hex; name: string; votes: boolean; isConvicted: boolean }[]
+  /** The server's own public key. Its node belongs to no student and is left out of experiments. */
+  self: Hex
+  /** The missing validators while the room is paused, otherwise null. */
+  missing: readonly { publicKey: Hex; name: string }[] | null
+  /** Height of the newest checkpoint among the recent blocks, or 0. */
+  checkpointHeight: number
+}
+
+interface Member {
+  chosen: string | null
+  /** The name reported by the student's node, used until the node is registered on the chain. */
+  called: string | null
+  seenAt: number
+  /** Whether the student takes part in the current experiment. */
+  follows: boolean
+  isRemoved: boolean
+  /** The student's answer to the open question. */
+  option: number | null
+}
+
+/**
+ * The part of a class that survives a server restart. Experiments are not saved, because their
+ * network commands expire on their own.
+ */
+export interface SavedClass {
+  networkId: Hex
+  members: [Hex, Pick<Member, 'chosen' | 'called' | 'isRemoved' | 'option'>][]
+  question: AskedQuestion | null
+  hidden: Hex[]
+  order: { studioLocked: boolean; namesHidden: boolean }
+  isOver: boolean
+}
+
+type AskedQuestion = Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> & { isRevealed: boolean }
+
+const isText = (value: unknown, maxLength: number): value is string => typeof value === 'string' && value.trim().length > 0 && value.length <= maxLength
+
+export class ClassState {
+  readonly #members = new Map<Hex, Member>()
+  readonly #finals = new FinalBlockLog()
+  #experiment: ExperimentRun | null = null
+  #question: AskedQuestion | null = null
+  readonly #hidden = new Set<Hex>()
+  #order = { studioLocked: false, namesHidden: false }
+  #isOver = false
+  #woundTo: number | null = null
+  /** The three counters start at the current time, so a restarted server never reuses a number. */
+  #boardSerial: number
+  #commandSerial: number
+  #lastQuestionId: number
+  /** The number of agents convicted before the current experiment began. */
+  #convictedBefore = 0
+  #reconnectedAt = 0
+
+  /**
+   * @param randomInt returns a random integer below its argument, for choosing students
+   * @param saved the class of the same room before a server restart. Its members are shown as
+   *   asleep until they report again.
+   */
+  constructor(
+    public snapshot: RoomSnapshot,
+    readonly randomInt: (below: number) => number,
+    now: number,
+    saved: SavedClass | null = null
+  ) {
+    this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
+    if (saved === null) return
+    for (const [key, member] of saved.members) this.#members.set(key, { ...member, seenAt: now - ASLEEP_AFTER_MS - 1, follows: true })
+    for (const meme of saved.hidden) this.#hidden.add(meme)
+    this.#question = saved.question
+    this.#order = saved.order
+    this.#isOver = saved.isOver
+  }
+
+  get saved(): SavedClass {
+    return {
+      networkId: this.snapshot.networkId,
+      members: [...this.#members].map(([key, { called, chosen, isRemoved, option }]) => [key, { called, chosen, isRemoved, option }]),
+      question: this.#question,
+      hidden: [...this.#hidden],
+      order: this.#order,
+      isOver: this.#isOver
+    }
+  }
+
+  // ----------------------------------------------------------------- Input from nodes and students
+
+  /**
+   * Records the latest snapshot from the server's node, and ends the experiment if its time is up.
+   */
+  update(snapshot: RoomSnapshot, now: number): void {
+    if (this.#experiment?.isOver === false && snapshot.checkpointHeight > this.snapshot.checkpointHeight) this.#experiment.hadCheckpoint = true
+    this.snapshot = snapshot
+    this.#finals.record(snapshot, now, true)
+    if (this.#experiment !== null && !this.#experiment.isOver && now >= this.#experiment.until) this.#end(now)
+  }
+
+  /**
+   * Adds a student, or records that a known student is still present.
+   * @param called the name reported by the student's node, not yet validated
+   * @returns false if the class is full
+   */
+  checkIn(publicKey: Hex, now: number, called: unknown = null): boolean {
+    const known = this.#members.get(publicKey)
+    if (known !== undefined) known.seenAt = now
+    else {
+      for (const [key, { seenAt }] of this.#members) if (this.#members.size >= MAX_STUDENTS && now - seenAt > GONE_AFTER_MS) this.#members.delete(key)
+      if (this.#members.size >= MAX_STUDENTS) return false
+      this.#members.set(publicKey, { chosen: null, called: validNameOf(called), seenAt: now, follows: true, isRemoved: false, option: null })
+    }
+    this.#experiment?.admit(publicKey)
+    return true
+  }
+
+  report(publicKey: Hex, report: StudentReport, now: number): void {
+    // At most one side of a partition can finalise blocks. If a page reports false final blocks,
+    // the server's node overrides them later.
+    this.#experiment?.recordReport(publicKey, report, now)
+    this.#finals.record(report, now)
+  }
+
+  name(publicKey: Hex, name: string): Result<null> {
+    const checked = checkName(name)
+    if (!checked.ok) return checked
+    this.#members.get(publicKey)!.chosen = checked.value
+    return ok(null)
+  }
+
+  answer(publicKey: Hex, question: number, option: number): void {
+    const open = this.#question
+    // Answers are predictions, so they cannot change once the experiment has begun.
+    if (
+      open === null ||
+      open.id !== question ||
+      open.isRevealed ||
+      this.#experiment !== null ||
+      !Number.isInteger(option) ||
+      option < 0 ||
+      option >= open.options.length
+    )
+      return
+    this.#members.get(publicKey)!.option = option
+  }
+
+  /**
+   * Lets a student opt out of an experiment or volunteer for it. Only a volunteer's node ever
+   * equivocates.
+   */
+  setParticipation(publicKey: Hex, follows: boolean): void {
+    this.#members.get(publicKey)!.follows = follows
+    if (follows && this.#experiment?.name === 'lie' && !this.#experiment.isOver) this.#experiment.volunteer(publicKey)
+    this.#commandSerial++
+  }
+
+  // ------------------------------------------------------------------------------ Teacher commands
+
+  /**
+   * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
+   * (`rules`, `next` and `restart`).
+   * @param command untrusted input, exactly as it was received
+   */
+  execute(command: TeacherCommand, now: number): Result<null> {
+    switch (command.kind) {
+      case 'begin':
+        return this.#begin(command, now)
+      case 'normal':
+        if (this.#experiment?.isOver === false) this.#end(now)
+        return ok(null)
+      case 'ask':
+        return this.#openQuestion(command)
+      case 'reveal':
+        if (this.#question !== null) this.#question.isRevealed = true
+        return ok(null)
+      case 'clear':
+        this.#question = null
+        if (this.#experiment?.isOver === true) this.#experiment = null
+        return ok(null)
+      case 'rename': {
+        const member = this.#members.get(command.who)
+        return member === undefined ? fail('unknown-agent', 'no student in this class has that public key') : this.name(command.who, command.name)
+      }
+      case 'remove': {
+        const member = this.#members.get(command.who)
+        if (member === undefined) return fail('unknown-agent', 'no student in this class has that public key')
+        member.isRemoved = !command.back
+        this.#commandSerial++
+        return ok(null)
+      }
+      case 'hide':
+        if (command.back) this.#hidden.delete(command.meme)
+        else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme)) this.#hidden.add(command.meme)
+        return ok(null)
+      case 'order':
+        this.#order = { studioLocked: command.studioLocked ?? this.#order.studioLocked, namesHidden: command.namesHidden ?? this.#order.namesHidden }
+        return ok(null)
+      case 'wind':
+        this.#woundTo = typeof command.to === 'number' ? command.to : null
+        return ok(null)
+      case 'end':
+        this.#isOver = !command.back
+        return ok(null)
+      default:
+        return fail('unknown-wish', 'this class command is not supported')
+    }
+  }
+
+  #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
+    if (this.#experiment?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
+    const isValid = isText(text, MAX_QUESTION_LENGTH) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
+    if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
+      return fail('bad-question', `a question must have at most ${MAX_QUESTION_LENGTH} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`)
+    this.#question = { id: ++this.#lastQuestionId, about, text: text.trim(), options: options.map(option => option.trim()), isRevealed: false }
+    this.#experiment = null
+    for (const member of this.#members.values()) member.option = null
+    return ok(null)
+  }
+
+  #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
+    if (!Object.hasOwn(EXPERIMENT_ROLES, name)) return fail('unknown-wish', 'there is no experiment with that name')
+    if (this.#experiment?.isOver === false) return fail('busy', 'another experiment is still running, so end it first')
+    const present = this.#presentKeys(now)
+    const chosen = present.filter(key => Array.isArray(who) && who.includes(key))
+    let [hit, sides]: [Hex[], Sides | null] = [chosen, null]
+    if (name === 'split') {
+      if (present.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
+      const left = chosen.length > 0 && chosen.length < present.length ? chosen : this.#pickRandom(present, Math.floor(present.length / 2))
+      sides = { left: new Set(left), right: new Set(present.filter(key => !left.includes(key))) }
+      hit = []
+    } else if (name === 'pause' || name === 'lie') hit = []
+    else if (chosen.length === 0) {
+      const voting = present.filter(key => this.#voterKeys.has(key))
+      const from = voting.length > 0 ? voting : present
+      if (from.length === 0) return fail('too-few', 'this experiment needs at least one student to be present')
+      hit = this.#pickRandom(from, name === 'third' ? Math.ceil(this.snapshot.agents.filter(({ votes }) => votes).length / 3) : 1)
+    }
+    this.#convictedBefore = this.#convictedCount
+    this.#experiment = new ExperimentRun(name, new Set(hit), sides, now, this.#finals)
+    for (const member of this.#members.values()) member.follows = true
+    this.#commandSerial++
+    return ok(null)
+  }
+
+  #end(now: number): void {
+    if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS
+    this.#experiment!.end(now)
+    this.#commandSerial++
+  }
+
+  #pickRandom(keys: readonly Hex[], count: number): Hex[] {
+    const left = [...keys]
+    return Array.from({ length: Math.min(count, keys.length) }, () => left.splice(this.randomInt(left.length), 1)[0]!)
+  }
+
+  // --------------------------------------------------------------------------------- Derived state
+
+  get #voterKeys(): ReadonlySet<Hex> {
+    return new Set(this.snapshot.agents.flatMap(({ publicKey, votes }) => (votes ? [publicKey] : [])))
+  }
+
+  get #convictedCount(): number {
+    return this.snapshot.agents.filter(({ isConvicted }) => isConvicted).length
+  }
+
+  #presentKeys(now: number): Hex[] {
+    return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) => (now - seenAt <= ASLEEP_AFTER_MS && !isRemoved ? [key] : []))
+  }
+
+  /**
+   * Whether the server's own node must be suspended. During a partition or a pause it belongs to
+   * neither side, and must not conclude that the other nodes have left.
+   */
+  get shouldSuspendHost(): boolean {
+    return this.#experiment?.isOver === false && (this.#experiment.name === 'split' || this.#experiment.name === 'pause')
+  }
+
+  /**
+   * Returns the faults that nodes should apply at their network ports, or null if there are none.
+   */
+  networkCommand(now: number): NetworkCommand | null {
+    const experiment = this.#experiment?.isOver === false ? this.#experiment : null
+    const removed = [...this.#members].flatMap(([key, { isRemoved }]) => (isRemoved ? [key] : []))
+    if (experiment === null && removed.length === 0) return null
+    const hasOptedOut = (key: Hex): boolean => this.#members.get(key)?.follows === false
+    const hit = (...names: string[]): Hex[] => (experiment !== null && names.includes(experiment.name) ? [...experiment.affected].filter(key => !hasOptedOut(key)) : [])
+    return {
+      networkId: this.snapshot.networkId,
+      serial: this.#commandSerial,
+      forMs: experiment === null ? ASLEEP_AFTER_MS : Math.max(0, experiment.until - now),
+      groups: experiment?.sides == null ? [] : [[...experiment.sides.left], [...experiment.sides.right]],
+      out: [...removed, ...hit('out', 'third')],
+      slow: hit('slow'),
+      slowMs: SLOW_NODE_DELAY_MS,
+      liars: hit('lie'),
+      pause: experiment?.name === 'pause'
+    }
+  }
+
+  /**
+   * Lists all students, including removed ones, so that removing one student never changes
+   * another's name.
+   */
+  #students(now: number): ClassStudent[] {
+    const places = new Map(this.snapshot.agents.map(({ publicKey }, place) => [publicKey, place]))
+    const names = new Map(this.snapshot.agents.map(({ publicKey, name }) => [publicKey, name]))
+    const votes = this.#voterKeys
+    const experiment = this.#experiment?.isOver === false ? this.#experiment : null
+    // Students who are not registered yet get the indexes after the last registered agent.
+    let next = places.size
+    const members = [...this.#members].map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
+    const taken = new Set<string>()
+    return members
+      .sort((a, b) => a.place - b.place)
+      .map(({ publicKey, member, place }): ClassStudent => {
+        const silentMs = now - member.seenAt
+        const name = uniqueName(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Student', taken)
+        const isAffected = experiment?.affected.has(publicKey) === true && member.follows
+        const part = experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
+        const state = silentMs > GONE_AFTER_MS ? 'gone' : silentMs > ASLEEP_AFTER_MS ? 'asleep' : 'here'
+        return { publicKey, name, place, state, votes: votes.has(publicKey), answered: member.option !== null, part }
+      })
+  }
+
+  #server(): ClassBoard['server'] {
+    const place = this.snapshot.agents.findIndex(({ publicKey }) => publicKey === this.snapshot.self)
+    return { publicKey: this.snapshot.self, place: Math.max(0, place), name: this.snapshot.agents[place]?.name ?? '' }
+  }
+
+  /** A server that takes no part in the experiment knows nothing about the room. */
+  #paused(students: readonly ClassStudent[], now: number): { missing: string[] } | null {
+    const { missing } = this.snapshot
+    if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
+    return { missing: missing.map(({ publicKey, name }) => students.find(student => student.publicKey === publicKey)?.name ?? name) }
+  }
+
+  board(now: number): ClassBoard {
+    const { address, blockIntervalMs, family, needed, networkId } = this.snapshot
+    const votes = this.#voterKeys
+    const experiment = this.#experiment
+    const options = [...this.#members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
+    const open = this.#question
+    const allStudents = this.#students(now)
+    const isRemoved = ({ publicKey }: ClassStudent): boolean => this.#members.get(publicKey)!.isRemoved
+    return {
+      networkId,
+      serial: this.#boardSerial,
+      at: now,
+      letters: joinCodeOfAddress(address) ?? pronounceableCodeOf(networkId),
+      address,
+      pupils: allStudents.filter(student => !isRemoved(student)),
+      removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
+      server: this.#server(),
+      voters: votes.size,
+      needed,
+      blockIntervalMs,
+      family,
+      blocks: this.#finals.newest(SHOWN_BLOCKS),
+      paused: this.#paused(allStudents, now),
+      experiment: experiment === null || experiment.isOver ? null : experiment.view(votes),
+      outcome: experiment?.outcome(votes, votes.size, needed, Math.max(0, this.#convictedCount - this.#convictedBefore)) ?? null,
+      question:
+        open === null
+          ? null
+          : {
+              ...publicQuestionFields(open),
+              answers: options.length,
+              counts: open.isRevealed ? open.options.map((_, i) => options.filter(option => option === i).length) : null
+            },
+      hidden: [...this.#hidden],
+      ...this.#order,
+      isOver: this.#isOver,
+      woundTo: this.#woundTo
+    }
+  }
+
+  /** Returns `before` if nothing has changed, otherwise a new board with a higher serial number. */
+  refreshBoard(now: number, before: ClassBoard | null): ClassBoard {
+    const board = this.board(now)
+    if (before !== null && sameBoard(before, board)) return before
+    return { ...board, serial: ++this.#boardSerial }
+  }
+}
+
+function validNameOf(called: unknown): string | null {
+  const checked = typeof called === 'string' ? checkName(called) : null
+  return checked?.ok === true ? checked.value : null
+}
+
+const EXPERIMENT_ROLES = { split: null, pause: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
+
+const publicQuestionFields = ({ id, about, text, options }: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
+
+const sameBoard = (a: ClassBoard, b: ClassBoard): boolean => JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
+
+/** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
+function uniqueName(name: string, taken: Set<string>): string {
+  let found = name
+  for (let number = 2; taken.has(found); number++) found = `${name} ${number}`
+  taken.add(found)
+  return found
+}

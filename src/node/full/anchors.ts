@@ -1,0 +1,283 @@
+/**
+ * Creates, validates and applies recovery checkpoints, which the code calls anchors (R14, R15).
+ *
+ * Only the authority named in the genesis may sign a checkpoint, which declares a block final and
+ * names the validators that follow it. A node rejects a checkpoint whose block does not descend
+ * from its own final block, so it never reverts a final block.
+ */
+import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { decode, encode } from '../../core/encoding/codec'
+import { agentsWithWeight } from '../../core/consensus/validatorSet'
+import { HEIGHT_WINDOW, MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '../../core/limits'
+import { assert, fail, ok } from '../../core/result'
+import type { Failure, Result } from '../../core/result'
+import { AGENT_ACTIVE, ReanchorPayload, Transaction } from '../../core/schema'
+import type { Block } from '../../core/schema'
+import { signTransaction, transactionId } from '../../core/crypto/signing'
+import { spaceOf } from '../../core/state/provedSpace'
+import { isAuthority } from '../../core/transactions/rule'
+import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import type { NodeContext } from './nodeContext'
+import { EMPTY_BATCH } from '../ports'
+
+/**
+ * How many checkpoints may wait for their block: one for each height at which blocks are accepted.
+ */
+const MAX_PENDING = HEIGHT_WINDOW
+
+/**
+ * The block that a new checkpoint finalises, and the agents to leave out of the new validator set.
+ */
+export interface AnchorRequest {
+  target: BlockEntry
+  /** Public keys (hex) to exclude even if they are present. */
+  without: ReadonlySet<string>
+}
+
+export class Anchors {
+  /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
+  active: Transaction | null = null
+  #anchored: string | null = null
+  /** Checkpoints whose block has not been executed here yet, by the block's hash. */
+  readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
+  /** A checkpoint that this node has signed but cannot publish until it is stored. */
+  #unpublished: Transaction | null = null
+  /**
+   * An upper bound on the height of every checkpoint that this node has known. A node with a final
+   * block at this height has applied them all.
+   */
+  newestHeight: number
+  /** The height of the last checkpoint accepted since the node started, or 0. */
+  lastHeight = 0
+
+  constructor(readonly context: NodeContext) {
+    this.newestHeight = context.tree.final.height
+  }
+
+  /**
+   * Returns the checkpoint that a child of `parent` must include, or null. A branch includes each
+   * checkpoint only once, because a second copy would overwrite validator sets that are already
+   * known.
+   */
+  toIncludeAfter(parent: BlockEntry): Transaction | null {
+    const { tree } = this.context
+    const active = this.active
+    return active === null || tree.path(tree.final, parent).some(entry => includesAnchor(entry, active)) ? null : active
+  }
+
+  /**
+   * Returns the `anchor` field for the stored final pointer. It is present until a final block
+   * includes the checkpoint.
+   */
+  finalPointerFields(): { anchor?: string } {
+    return this.active === null ? {} : { anchor: toHex(encode(Transaction, this.active)) }
+  }
+
+  /**
+   * Reapplies the stored checkpoint at start-up, so that every vote is counted against the
+   * checkpoint's validator set.
+   */
+  restore(anchor: string | undefined, now: number): void {
+    const bytes = anchor === undefined ? null : fromHex(anchor)
+    const transaction = bytes === null ? null : decode(Transaction, bytes)
+    const payload = transaction?.ok === true ? decode(ReanchorPayload, transaction.value.payload) : null
+    if (transaction?.ok === true && payload?.ok === true) this.#activate(transaction.value, payload.value, this.context.tree.final, now)
+  }
+
+  /** @param entry the block that the checkpoint finalises, or a descendant of it */
+  #activate(transaction: Transaction, { height, hash, validators }: ReanchorPayload, entry: BlockEntry, now: number): void {
+    this.newestHeight = Math.max(this.newestHeight, height)
+    this.lastHeight = height
+    this.#anchored = toHex(hash)
+    this.active = transaction
+    this.context.rounds.anchor(entry, validators, block => includesAnchor(block, transaction), now)
+  }
+
+  /**
+   * Clears the active checkpoint once a final block includes it. The block may instead include an
+   * earlier checkpoint, if it was tentative until a later checkpoint finalised it.
+   */
+  noteIncluded({ payload }: Transaction): void {
+    if (this.active !== null && equalBytes(this.active.payload, payload)) this.active = null
+  }
+
+  /**
+   * Drops all checkpoints after state sync, because the downloaded state already reflects the
+   * earlier ones.
+   */
+  forget(): void {
+    this.active = null
+    this.#pending.clear()
+    this.newestHeight = Math.max(this.newestHeight, this.context.tree.final.height)
+  }
+
+  /**
+   * Returns the hashes that pending checkpoints are waiting for: unknown checkpointed blocks, and
+   * blocks on their branches that lack a body.
+   */
+  missingBlocks(): string[] {
+    const { tree } = this.context
+    return [...this.#pending.keys()].flatMap(hash => {
+      const entry = tree.get(hash)
+      if (entry === undefined) return [hash]
+      const branch = tree.isAncestor(tree.final, entry) ? tree.path(tree.final, entry) : [entry]
+      return branch.filter(({ transactions }) => transactions === null).map(block => block.hash)
+    })
+  }
+
+  /**
+   * Whether the block includes a checkpoint from the authority. Such a block changes the validator
+   * set against which later certificates are verified.
+   */
+  isIncludedIn({ transactions }: Block): boolean {
+    return transactions.some(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(this.context.genesis, sender))
+  }
+
+  /**
+   * Applies the checkpoint included in a block, if any. A checkpoint on the block's parent
+   * determines which votes for the block count.
+   */
+  takeFromBlock(entry: BlockEntry, now: number): void {
+    const anchor = entry.transactions?.find(({ kind }) => kind === TX_REANCHOR)
+    if (anchor !== undefined) this.take(anchor, now)
+  }
+
+  /**
+   * Retries pending checkpoints, oldest first. Call this before the consensus rules advance, so
+   * that they do not use the old validator set for a block that includes a checkpoint (R15).
+   * @returns whether a checkpoint took effect
+   */
+  retry(now: number): boolean {
+    if (this.#pending.size === 0) return false
+    const waiting = [...this.#pending.values()].sort((a, b) => a.height - b.height)
+    this.#pending.clear()
+    return waiting.map(({ transaction }) => this.take(transaction, now)).includes(null)
+  }
+
+  take(transaction: Transaction, now: number): Failure | null {
+    const { context } = this
+    const payload = decode(ReanchorPayload, transaction.payload)
+    if (!payload.ok) return payload
+    if (!isAuthority(context.genesis, transaction.sender)) return fail('not-authority')
+    const { height, hash, validators } = payload.value
+    const key = toHex(hash)
+    if (this.#anchored === key) {
+      // This may be the same checkpoint, signed again with a higher nonce (see `renew`).
+      const active = this.active
+      if (active === null || !equalBytes(transaction.payload, active.payload) || transaction.nonce <= active.nonce) return fail('duplicate', 'that block already has a checkpoint')
+      this.active = transaction
+      return null
+    }
+    const { final } = context.tree
+    const finalThere = context.finalAt(height)
+    if (finalThere !== null && finalThere !== key) return this.#reject(height, key)
+    if (height < final.height) return fail('below-final')
+    const entry = context.tree.get(key)
+    if (entry === undefined || context.tree.stateOf(entry) === null) {
+      if (this.#pending.size < MAX_PENDING) this.#pending.set(key, { height, transaction })
+      return fail('unknown-parent')
+    }
+    if (!context.tree.isAncestor(final, entry)) return this.#reject(height, key)
+    this.#activate(transaction, payload.value, entry, now)
+    // A block that is already final is not committed again, so update the final pointer here. The
+    // new validator set must be stored before this node votes under it.
+    if (entry === final) context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.finalPointerFields() } } })
+    context.upkeepAt = 0
+    context.event({ kind: 'anchored', height, hash: key, validators: validators.length })
+    return null
+  }
+
+  #reject(height: number, hash: string): Failure {
+    this.context.event({ kind: 'anchor-refused', height, hash })
+    return fail('conflicts-with-final', 'the checkpointed block does not descend from this node’s final block')
+  }
+
+  /**
+   * Signs the active checkpoint again if its nonce has been used. A block proposed before the
+   * checkpoint was known may contain another transaction from the authority with the same nonce.
+   * Nodes that are catching up cannot learn the new validator set until a block includes the
+   * checkpoint.
+   */
+  renew(): void {
+    const { context } = this
+    const active = this.toIncludeAfter(context.head)
+    const own = context.agent(context.publicKey)
+    if (active === null || own === null || !isAuthority(context.genesis, context.publicKey) || own.nonce <= active.nonce) return
+    this.active = signTransaction(context.networkId, { ...active, nonce: own.nonce }, context.signer)
+    context.publish('tx', 'transaction', this.active)
+  }
+
+  /**
+   * Signs and applies a checkpoint as the authority. It finalises a block and makes the recently
+   * seen agents the new validators. Under the recovery rules it is published only after it is
+   * stored (see `publishStored`), because an authority that lost it in a crash could sign a
+   * conflicting one.
+   * @param request defaults to this node's head, with no agent excluded
+   */
+  submit(now: number, request: AnchorRequest = { target: this.context.head, without: new Set() }): Result<{ id: string }> {
+    const transaction = this.#compose(now, request)
+    if (!transaction.ok) return transaction
+    const failure = this.take(transaction.value, now)
+    if (failure !== null) return failure
+    this.#unpublished = transaction.value
+    if (!this.context.hasRecoveryRules) this.publishStored()
+    return ok({ id: toHex(transactionId(transaction.value)) })
+  }
+
+  /**
+   * The active checkpoint, to resend to peers that missed it. Null if there is none or it is not
+   * stored yet.
+   */
+  get published(): Transaction | null {
+    return this.#unpublished === null ? this.active : null
+  }
+
+  /** Whether a checkpoint signed by this node is still waiting to be stored. */
+  get hasUnpublished(): boolean {
+    return this.#unpublished !== null
+  }
+
+  /**
+   * Publishes this node's checkpoint. Call it once the checkpoint and all writes queued with it are
+   * stored.
+   */
+  publishStored(): void {
+    if (this.#unpublished === null) return
+    this.context.publish('tx', 'transaction', this.#unpublished)
+    this.#unpublished = null
+  }
+
+  #compose(now: number, { target, without }: AnchorRequest): Result<Transaction> {
+    const { context } = this
+    if (!isAuthority(context.genesis, context.publicKey)) return fail('not-authority', 'only the authority of this network can sign a checkpoint')
+    let head = target
+    // An honest node never builds more than this many tentative blocks.
+    while (head.height > context.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = context.tree.get(head.parent)!
+    const { state } = head
+    assert(state !== null, 'the block to checkpoint must have been executed')
+    const own = state.agent(context.publicKey)
+    if (own === null || head.height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
+    const since = context.presentSince(now)
+    const isEligible = (key: string): boolean => context.isPresent(key, since) && !without.has(key)
+    const present = state.agents().filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
+    // Apply the room's membership rule. If voting weight must be earned, a newly created key must
+    // not gain any just because other validators have left.
+    const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(0, MAX_VALIDATORS)
+    const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
+    const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
+    // A set of two or three would stall when the next tab closes. The authority could override them
+    // with another checkpoint anyway, so it becomes the only validator.
+    const isTooFew = state.knowsLeaving && named.length < context.genesis.minCommittee && self.length > 0
+    // If no agent qualifies, fall back to the authority. Even if its watermark has blocked it so
+    // far, it may sign above its own checkpoint.
+    const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
+    const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
+    return ok(signTransaction(context.networkId, { kind: TX_REANCHOR, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload }, context.signer))
+  }
+}
+
+/** Whether the block includes this checkpoint, regardless of the nonce and signature. */
+function includesAnchor({ transactions }: BlockEntry, { payload }: Transaction): boolean {
+  return transactions?.some(other => other.kind === TX_REANCHOR && equalBytes(other.payload, payload)) ?? false
+}

@@ -1,0 +1,235 @@
+/**
+ * Applies the agent's personality to candidate blocks to compute its vote delay, or taste (R8).
+ *
+ * Each block is evaluated once, when the voting rule first considers it, and the result is
+ * published as an opinion. The evaluation only delays this node's vote. It has no say in which
+ * blocks are valid or how votes are counted.
+ */
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
+import type { Mempool } from '../../core/chain/mempool'
+import { decode } from '../../core/encoding/codec'
+import type { Signer } from '../../core/crypto/ed25519'
+import { GenerationMap } from '../../core/generationMap'
+import { RETAINED_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS } from '../../core/limits'
+import type { Failure } from '../../core/result'
+import { MemePayload, SocialPayload, VERDICT_REJECT } from '../../core/schema'
+import type { AgentRecord, Header, Opinion, Transaction } from '../../core/schema'
+import { recentDrama } from '../../core/state/drama'
+import { memeAt, memeId, memePosition, recentMemes } from '../../core/state/memes'
+import { TX_MEME, TX_SOCIAL } from '../../core/transactions/dispatcher'
+import { activeAlliances, trustIn } from '../../core/state/trust'
+import type { WorldState } from '../../core/state/worldState'
+import { evaluateBlock, NEUTRAL_FACTS, SLIGHT_BLOCKS, technicalScore } from '../../core/social/blockEvaluation'
+import type { EvaluationFacts, BlockEvaluation, Mood } from '../../core/social/blockEvaluation'
+import { createOpinion } from '../../core/social/opinion'
+import type { Personality } from '../../core/social/personalities'
+import { OpinionIndex } from './opinionIndex'
+
+/**
+ * How many equivocating agents to remember: eight validator sets of the maximum size. The oldest
+ * entries are evicted first.
+ */
+const MAX_EQUIVOCATORS = 1024
+/** A proposer counts as a rival if this agent's trust in it is at or below this value. */
+const RIVAL_MAX_TRUST = -300
+/** A recent meme with a quality above this value makes the agent happy. */
+const HAPPY_QUALITY_PERMILLE = 700
+/** How many blocks a mood lasts: long enough to show in opinions, but still temporary. */
+const MOOD_BLOCKS = 4
+
+/** The parts of the node that the evaluator may read. */
+export interface EvaluatorView {
+  readonly tree: BlockTree
+  readonly mempool: Mempool
+  readonly networkId: Uint8Array
+  readonly signer: Signer
+  /** Whether the current round has stalled. */
+  stalled(): boolean
+  /** The personality to use for new evaluations. Null disables opinions and vote delays. */
+  personality(): Personality | null
+}
+
+export class BlockEvaluator {
+  readonly opinions = new OpinionIndex()
+  readonly #evaluations = new Map<string, { height: number; judgement: BlockEvaluation }>()
+  readonly #equivocators = new GenerationMap<string, true>(MAX_EQUIVOCATORS)
+  #unpublished: Opinion[] = []
+
+  constructor(readonly view: EvaluatorView) {}
+
+  /**
+   * Returns the number of slots by which to delay the vote for this block, or null if no
+   * personality applies, for example because the active family ignores personalities.
+   */
+  delaySlotsFor(header: Header): number | null {
+    const { tree } = this.view
+    const personality = this.view.personality()
+    if (personality === null) return null
+    const entry = tree.at(header.height).find(other => other.header === header)
+    const parent = entry === undefined ? undefined : tree.get(entry.parent)
+    if (entry === undefined || parent?.state == null) return null
+    const maxSlots = tree.rules.familyOf(parent.state).tasteSlots
+    if (maxSlots === 0) return null
+    // Do not evaluate a block that is invalid or cannot be executed yet.
+    if (tree.stateOf(entry) === null || entry.transactions === null) return 0
+    let known = this.#evaluations.get(entry.hash)
+    if (known === undefined) {
+      known = { height: entry.height, judgement: this.#evaluate(personality, entry, entry.transactions, parent) }
+      this.#evaluations.set(entry.hash, known)
+      this.#unpublished.push(createOpinion(this.view.networkId, { height: entry.height, hash: entry.hashBytes }, known.judgement, this.view.signer))
+    }
+    return Math.min(known.judgement.tasteSlots, maxSlots)
+  }
+
+  #evaluate(personality: Personality, entry: BlockEntry, transactions: readonly Transaction[], parent: BlockEntry): BlockEvaluation {
+    return evaluateBlock(personality, this.#facts(entry, transactions, parent), { judge: this.view.signer.publicKey, block: entry.hashBytes })
+  }
+
+  /**
+   * Collects the inputs to an evaluation: the block's contents, its proposer's record and other
+   * validators' opinions so far.
+   */
+  #facts(entry: BlockEntry, transactions: readonly Transaction[], parent: BlockEntry): EvaluationFacts {
+    const { tree, mempool, signer } = this.view
+    const { proposer } = entry.header
+    // Until the parent is final, the mempool still holds the parent's transactions, so its size
+    // does not show how many this block left out.
+    const waiting = parent === tree.final ? Math.min(mempool.size, MAX_BLOCK_TRANSACTIONS) : 0
+    return {
+      ...NEUTRAL_FACTS,
+      own: equalBytes(proposer, signer.publicKey),
+      technical: technicalScore(transactions.length, waiting),
+      fees: transactions.reduce((sum, { fee }) => sum + fee, 0n),
+      seen: this.opinions.tally(entry.height, entry.hash),
+      ...this.#socialFacts(entry, transactions, parent.state),
+      equivocated: this.#equivocators.get(toHex(proposer)) === true,
+      acceptance: acceptanceOf(parent.state?.agent(proposer) ?? null),
+      mood: this.#mood(parent.state),
+      slightAge: this.#slightAge(entry.height, toHex(proposer))
+    }
+  }
+
+  /**
+   * Returns the agent's mood. A stalled round makes it frustrated. Otherwise the mood depends on
+   * recent events on this branch, and a new alliance of its own outranks a good meme. Those moods
+   * can be recomputed from the public key and the chain.
+   */
+  #mood(parentState: WorldState | null): Mood {
+    if (this.view.stalled()) return 'frustrated'
+    const me = parentState?.agent(this.view.signer.publicKey) ?? null
+    if (parentState === null || me === null) return 'neutral'
+    const since = parentState.height - MOOD_BLOCKS
+    if (activeAlliances(parentState, me).some(({ formedAt }) => formedAt > since)) return 'excited'
+    for (const { height, quality } of recentMemes(parentState)) {
+      if (height <= since) break
+      if (quality > HAPPY_QUALITY_PERMILLE) return 'happy'
+    }
+    return 'neutral'
+  }
+
+  /**
+   * Collects the social inputs: trust in the proposer, the block's meme, payments offered to this
+   * agent, the drama at this height, and any alliance with the proposer that has the `supportVote`
+   * term.
+   */
+  #socialFacts(entry: BlockEntry, transactions: readonly Transaction[], parentState: WorldState | null): Partial<EvaluationFacts> {
+    const { tree, signer } = this.view
+    const state = tree.stateOf(entry)
+    const [me, proposerIndex] = [parentState?.positionOf(signer.publicKey) ?? null, parentState?.positionOf(entry.header.proposer) ?? null]
+    if (parentState === null || state === null || me === null || proposerIndex === null) return {}
+    const trust = trustIn(parentState, me, proposerIndex, parentState.height)
+    const allied = activeAlliances(parentState, parentState.agentAt(me)).some(
+      ({ offer: { members, terms } }) => terms.supportVote === 1 && members.some(member => equalBytes(member, entry.header.proposer))
+    )
+    return {
+      social: 500 + Math.trunc(trust / 2),
+      standing: allied ? 'ally' : trust <= RIVAL_MAX_TRUST ? 'rival' : 'none',
+      meme: bestMemeQuality(state, transactions, entry.header.proposer),
+      drama: dramaOf(state, entry.height),
+      offers: transactions.flatMap(({ kind, sender, payload }) => {
+        const paid = kind === TX_SOCIAL && equalBytes(sender, entry.header.proposer) ? decode(SocialPayload, payload) : null
+        return paid?.ok === true && paid.value.amount > 0n && equalBytes(paid.value.to, signer.publicKey) ? [{ amount: paid.value.amount, paid: true }] : []
+      })
+    }
+  }
+
+  /**
+   * Returns how many blocks ago this agent (hex) rejected one of this node's blocks, or null if it
+   * has not done so within SLIGHT_BLOCKS.
+   */
+  #slightAge(height: number, agent: string): number | null {
+    const { tree, signer } = this.view
+    for (let age = 1; age <= SLIGHT_BLOCKS && age < height; age++) {
+      const own = tree.at(height - age).filter(({ header }) => equalBytes(header.proposer, signer.publicKey))
+      if (own.some(({ hash }) => this.opinions.find(height - age, hash, agent)?.verdict === VERDICT_REJECT)) return age
+    }
+    return null
+  }
+
+  /**
+   * Records an opinion.
+   * @param opinion this node's own opinion, or one verified by ingress
+   * @returns null if it was counted, or the reason why not
+   */
+  take(opinion: Opinion): Failure | null {
+    return this.opinions.add(opinion)
+  }
+
+  /** Returns this node's unpublished opinions and clears the list. */
+  takeUnpublished(): readonly Opinion[] {
+    const opinions = this.#unpublished
+    if (opinions.length > 0) this.#unpublished = []
+    return opinions
+  }
+
+  /** Records that an agent signed two conflicting blocks or votes. */
+  noteEquivocation(publicKey: Uint8Array): void {
+    this.#equivocators.set(toHex(publicKey), true)
+  }
+
+  /**
+   * Drops the evaluations of final heights and the opinions of old blocks.
+   * @param final the newest final height
+   */
+  forget(final: number): void {
+    for (const [hash, { height }] of this.#evaluations) if (height <= final) this.#evaluations.delete(hash)
+    this.opinions.forgetBelow(final - RETAINED_FINAL_BLOCKS)
+  }
+}
+
+/**
+ * Returns the quality of the block's best meme, preferring the proposer's own memes. Returns null
+ * if the block has no meme although the chain has some, and a neutral value if the chain has none.
+ */
+function bestMemeQuality(state: WorldState, transactions: readonly Transaction[], proposer: Uint8Array): number | null {
+  if (state.view.memes.count === 0) return NEUTRAL_FACTS.meme
+  const qualities = (all: readonly Transaction[]): number[] =>
+    all.flatMap(({ kind, payload }) => {
+      const meme = kind === TX_MEME ? decode(MemePayload, payload) : null
+      const index = meme?.ok === true ? memePosition(state, memeId(meme.value.format, meme.value.recipe)) : null
+      return index === null ? [] : [memeAt(state, index).quality]
+    })
+  const own = qualities(transactions.filter(({ sender }) => equalBytes(sender, proposer)))
+  const all = own.length > 0 ? own : qualities(transactions)
+  return all.length === 0 ? null : Math.max(...all)
+}
+
+/** Returns the highest drama level among this block's events, or a neutral level if it has none. */
+function dramaOf(state: WorldState, height: number): number {
+  let level: number | null = null
+  for (const event of recentDrama(state)) {
+    if (event.height < height) break
+    level = Math.max(level ?? 0, event.level)
+  }
+  return level ?? NEUTRAL_FACTS.drama
+}
+
+/**
+ * Returns the share of its turns that a proposer has used, in permille. One used and one missed
+ * turn are added, so a proposer without a history scores 500.
+ */
+function acceptanceOf(proposer: AgentRecord | null): number {
+  if (proposer === null) return NEUTRAL_FACTS.acceptance
+  return Math.floor((1000 * (proposer.blocksMade + 1)) / (proposer.blocksMade + proposer.missed + 2))
+}

@@ -1,0 +1,134 @@
+/**
+ * Creates this node's proposals and votes, and persists each before it is published (R6).
+ *
+ * `propose` and `vote` emit a `store` effect. `takeStored` publishes the block or vote once the
+ * store has confirmed the write.
+ */
+import { toHex } from '../../core/encoding/bytes'
+import { alwaysWanted, hashBytesOf, rootEntry } from '../../core/chain/blockTree'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { buildBlock } from '../../core/chain/execute'
+import { prioritiseDuties } from '../../core/chain/dutyPriority'
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { Turn } from '../../core/families/family'
+import { assert } from '../../core/result'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import type { Vote } from '../../core/schema'
+import { blockHash, proposalBytes, signVote } from '../../core/crypto/signing'
+import { announceOf, storedBlock } from '../network/replies'
+import type { Anchors } from './anchors'
+import type { BlockIntake } from './blockIntake'
+import type { NodeContext } from './nodeContext'
+import type { Finality } from './finality'
+import type { Production } from '../production/production'
+import type { TurnTracker } from '../production/turnTracker'
+
+export class ConsensusSigner {
+  /** This node's proposals that are waiting for the store, keyed by hash. */
+  readonly #proposals = new Map<string, BlockEntry>()
+  #deferredVotes: VoteRow[] = []
+
+  constructor(
+    readonly context: NodeContext,
+    readonly anchors: Anchors,
+    readonly intake: BlockIntake,
+    readonly finality: Finality,
+    readonly turns: TurnTracker,
+    readonly production: Production
+  ) {}
+
+  /** Restores a vote or proposal record that was loaded from the store at start-up. */
+  restore(row: VoteRow): void {
+    const { rounds, tree } = this.context
+    if (row.height <= tree.final.height) return
+    rounds.restore(row)
+    if (row.kind === 'propose') return
+    if (rounds.isValidator(row.height)) this.#signAndCount(row)
+    else this.#deferredVotes.push(row)
+  }
+
+  /**
+   * Publishes restored votes that had to wait because the validator set of their height was unknown
+   * at start-up.
+   */
+  publishDeferredVotes(): void {
+    const { context } = this
+    if (this.#deferredVotes.length === 0) return
+    const open = this.#deferredVotes.filter(row => row.height > context.tree.final.height)
+    this.#deferredVotes = open.filter(row => !context.rounds.isValidator(row.height))
+    for (const row of open) if (!this.#deferredVotes.includes(row)) context.publish('vote', 'vote', this.#signAndCount(row))
+  }
+
+  vote(row: VoteRow, entry: BlockEntry): void {
+    if (row.kind === 'finalise') this.finality.storeNotarisation(entry)
+    this.context.effect({ type: 'store', row, blocks: this.finality.blocksToStore(entry) })
+  }
+
+  propose(parent: BlockEntry, turn: Turn, now: number): void {
+    const { context } = this
+    const { state } = parent
+    assert(state !== null, 'the parent of a proposal must have been executed')
+    // Claim the turn before building the block, so that its receipt exists first.
+    if (!this.turns.claim(parent, turn, now)) return
+    const timestamp = context.rules.familyOf(state).timestamp(state, turn, now)
+    const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
+    const { candidates, limits } = this.production.select(at, context.mempool, context.publicKey, now)
+    const anchor = this.anchors.toIncludeAfter(parent)
+    const inOrder = prioritiseDuties(candidates, state, context.genesis, limits)
+    const waiting = anchor === null ? inOrder : [anchor, ...inOrder]
+    const built = buildBlock(context.rules, state, parent.hashBytes, context.signer, turn, timestamp, waiting, limits)
+    const hash = blockHash(context.networkId, built.header)
+    this.production.built(at, toHex(hash), built, now)
+    const signature = context.signer.sign(proposalBytes(context.networkId, hash))
+    const entry = { ...rootEntry(hash, built.header, built.state, signature, built.transactions), seenAt: now }
+    this.#proposals.set(entry.hash, entry)
+    const row = { kind: 'propose' as const, height: entry.height, hash: entry.hash, parent: entry.parent }
+    context.effect({ type: 'store', row, blocks: [storedBlock(entry)] })
+  }
+
+  /**
+   * Publishes the vote or proposal if the store accepted its record, and abstains otherwise.
+   * @param outcome null if the store failed
+   */
+  takeStored(row: VoteRow, outcome: VoteOutcome | null, now: number): void {
+    const { context } = this
+    const proposal = this.#proposals.get(row.hash)
+    this.#proposals.delete(row.hash)
+    if (outcome === null || !outcome.ok) {
+      const code = outcome?.code ?? 'store-failed'
+      if (outcome?.code === 'below-watermark') {
+        context.silentAt = Math.max(context.silentAt, row.height)
+        context.closedUpTo = Math.max(context.closedUpTo, outcome.closedUpTo)
+      }
+      if (row.kind === 'propose') this.turns.failed(row, code, now)
+      return context.event({ kind: 'abstained', height: row.height, code })
+    }
+    if (row.height <= context.tree.final.height) return this.finality.removeIfStale(row)
+    this.finality.noteStored(row.hash)
+    if (row.kind !== 'propose') return context.publish('vote', 'vote', this.#signAndCount(row))
+    if (proposal !== undefined) this.#announce(proposal, now)
+  }
+
+  /** Adds a stored proposal to this node's tree and announces it to peers. */
+  #announce(proposal: BlockEntry, now: number): void {
+    const { context } = this
+    // The node's own block bypasses the tree's admission filter.
+    const added = context.tree.add(proposal.hashBytes, proposal.header, proposal.signature, proposal.transactions, now, alwaysWanted)
+    if (!added.ok) return
+    const { value: entry } = added
+    context.tree.adoptState(entry, proposal.state!)
+    this.intake.onAdded(entry, '', now)
+    context.publish('announce', 'announce', announceOf(context.tree, context.rounds, entry, false))
+    this.production.announced({ height: entry.height, tip: entry.parent }, now)
+    context.event({ kind: 'proposed', height: entry.height, hash: entry.hash, tentative: entry.height > context.rounds.round })
+    this.turns.produced(entry)
+  }
+
+  #signAndCount(row: VoteRow): Vote {
+    const { context } = this
+    const kind = row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
+    const vote = signVote(context.networkId, { kind, height: row.height, hash: context.tree.get(row.hash)?.hashBytes ?? hashBytesOf(row.hash) }, context.signer)
+    context.rounds.addVote(vote, context.now)
+    return vote
+  }
+}

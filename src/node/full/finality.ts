@@ -1,0 +1,155 @@
+/**
+ * Handles newly final blocks by emitting their events and committing them to the store in one
+ * batch.
+ */
+import { cachedHex, toHex } from '../../core/encoding/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { decode, encode } from '../../core/encoding/codec'
+import type { VoteRow } from '../../core/consensus/voteGuard'
+import { Certificate, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../../core/schema'
+import type { Transaction } from '../../core/schema'
+import { TX_EVIDENCE, TX_LEAVE, TX_REANCHOR, TX_REGISTER, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
+import { storedBlock } from '../network/replies'
+import type { Anchors } from './anchors'
+import { restoreCheckpointLabels } from '../runtime/blocks/checkpointLabels'
+import type { NodeContext } from './nodeContext'
+import type { CoreEvent } from './messages'
+import { EMPTY_BATCH } from '../ports'
+import type { CommitBatch, Stored, StoredBlock, StoredStateHeader } from '../ports'
+import { socialTransactionsForFeed } from '../social/socialSentences'
+
+export class Finality {
+  /** Hashes of the blocks that are stored but not yet final. */
+  readonly #stored = new Set<string>()
+  /**
+   * The most recently stored notarisation and its encoding, cached because it is written again with
+   * its final block.
+   */
+  #lastNotarisation: { proof: Certificate; bytes: Uint8Array } | null = null
+
+  constructor(
+    readonly context: NodeContext,
+    readonly anchors: Anchors,
+    stored: Stored | null
+  ) {
+    for (const block of stored?.blocks ?? []) this.#stored.add(block.hash)
+    if (stored !== null) restoreCheckpointLabels(context.tree, stored)
+  }
+
+  /** Records that this block was stored together with a vote record. */
+  noteStored(hash: string): void {
+    this.#stored.add(hash)
+  }
+
+  /** Returns the block to store with a vote record, or an empty list if it is already stored. */
+  blocksToStore(entry: BlockEntry): StoredBlock[] {
+    return this.#stored.has(entry.hash) ? [] : [storedBlock(entry)]
+  }
+
+  /**
+   * Stores the notarisation certificate that ended the round. It must be written before the record
+   * of the finalise vote.
+   *
+   * Otherwise a crash could leave a validator that may no longer notarise at this height and has no
+   * certificate to show. If that certificate contained a Byzantine vote, other nodes could not
+   * rebuild it, and the chain would be stuck at this height permanently.
+   */
+  storeNotarisation({ height, hash }: BlockEntry): void {
+    const proof = this.context.rounds.peek(height)?.notarisations.get(hash)
+    if (proof === undefined) return
+    this.#lastNotarisation = { proof, bytes: this.#bytesOf(proof) }
+    const certificates = [{ kind: 'notarise' as const, height, hash, bytes: this.#lastNotarisation.bytes }]
+    this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, certificates } })
+  }
+
+  #bytesOf(proof: Certificate): Uint8Array {
+    return this.#lastNotarisation?.proof === proof ? this.#lastNotarisation.bytes : encode(Certificate, proof)
+  }
+
+  /**
+   * Stops tracking the non-final blocks that state sync has discarded.
+   * @returns the hashes of those that are stored
+   */
+  dropAll(dropped: readonly BlockEntry[]): string[] {
+    const stored = dropped.filter(({ hash }) => this.#stored.has(hash)).map(({ hash }) => hash)
+    for (const hash of stored) this.#stored.delete(hash)
+    return stored
+  }
+
+  /**
+   * Handles a vote write that completed after its height became final. Deletes the block stored
+   * with it if a different block is known to be final at that height.
+   */
+  removeIfStale({ height, hash }: VoteRow): void {
+    const final = this.context.finalAt(height)
+    if (final !== null && final !== hash) this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
+  }
+
+  emitEvents(finals: readonly BlockEntry[]): void {
+    for (const entry of finals) {
+      const { height, hash, header } = entry
+      this.context.event({ kind: 'final', height, hash, rank: header.rank, proposer: header.proposer, transactions: entry.transactions?.length ?? 0 })
+      for (const transaction of entry.transactions ?? []) {
+        if (transaction.kind === TX_REANCHOR) this.anchors.noteIncluded(transaction)
+        const event = membershipEvent(height, transaction)
+        if (event !== null) this.context.event(event)
+        // A new agent may become a validator before its first presence message arrives. The
+        // authority would then count it as missing and call on all validators to abstain (R14).
+        if (event?.kind === 'registered') this.context.noteAlive(cachedHex(event.agent), header.timestamp)
+      }
+      for (const transaction of socialTransactionsForFeed(entry.transactions ?? [])) this.context.event({ kind: 'social', height, hash, transaction })
+    }
+  }
+
+  commit(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null, stateHeaders: StoredStateHeader[]): void {
+    if (certificate === null) for (const entry of finals) entry.checkpointHeight = finals.at(-1)!.height
+    this.context.effect({ type: 'commit', batch: { ...this.#batch(finals, stale, certificate), stateHeaders } })
+  }
+
+  #batch(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null): CommitBatch {
+    // Do not use the tree's final block. After a checkpoint and a certificate above it, the tree
+    // may already be further ahead, and those blocks belong to the next batch.
+    const { height, hash } = finals.at(-1)!
+    const certificates = [
+      ...(certificate === null ? [] : [certificate]),
+      ...finals.flatMap(entry => this.context.rounds.peek(entry.height)?.notarisations.get(entry.hash) ?? [])
+    ]
+    const batch: CommitBatch = {
+      ...EMPTY_BATCH,
+      blocks: finals.filter(entry => !this.#stored.has(entry.hash)).map(storedBlock),
+      certificates: certificates.map(proof => ({
+        kind: proof.kind === VOTE_FINALISE ? ('finalise' as const) : ('notarise' as const),
+        height: proof.height,
+        hash: toHex(proof.hash),
+        bytes: this.#bytesOf(proof)
+      })),
+      final: { height, hash, ...this.anchors.finalPointerFields() },
+      removeBlocks: stale.filter(entry => this.#stored.has(entry.hash)).map(entry => entry.hash)
+    }
+    for (const entry of [...finals, ...stale]) this.#stored.delete(entry.hash)
+    return batch
+  }
+}
+
+/**
+ * Returns the user-facing event for a final transaction that changes membership, or null for any
+ * other transaction.
+ */
+function membershipEvent(height: number, transaction: Transaction): CoreEvent | null {
+  switch (transaction.kind) {
+    case TX_REGISTER:
+      return { kind: 'registered', height, agent: transaction.sender }
+    case TX_LEAVE:
+      return { kind: 'left', height, agent: transaction.sender }
+    case TX_VOTE_EVIDENCE: {
+      const votes = decode(VoteEvidencePayload, transaction.payload)
+      return votes.ok ? { kind: 'penalised', height, agent: votes.value.first.voter } : null
+    }
+    case TX_EVIDENCE: {
+      const evidence = decode(EvidencePayload, transaction.payload)
+      return evidence.ok ? { kind: 'penalised', height, agent: evidence.value.first.header.proposer } : null
+    }
+    default:
+      return null
+  }
+}

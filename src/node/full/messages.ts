@@ -1,0 +1,191 @@
+/**
+ * The inputs, effects and events of a node. They are plain data, so the same node runs in a tab, in
+ * a server and in the simulator.
+ *
+ * Only ingress creates `Verified` values, and the core accepts nothing else from a peer.
+ */
+import type { ExternalAnswer } from '../../core/families/spacetime/proofCache'
+import type { ProducerConfig } from '../../agent/config/config'
+import type { Decision } from '../../agent/script/decision'
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { WitnessRequest } from '../../core/proofs/blockWitnessSchema'
+import type { Failure, Result } from '../../core/result'
+import type { ChainConfig, SharesPayload, Transaction } from '../../core/schema'
+import type { DecodedOpinion } from '../../core/social/opinion'
+import type { MessageOf } from '../../core/encoding/wire'
+import type { ClaimReceipt } from '../production/claimLedger'
+import type { CommitBatch, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
+import type { NetworkSnapshot } from '../production/proofOfSync'
+
+declare const verified: unique symbol
+/** A message that has been decoded, is within its size limits and has only valid signatures. */
+export type Verified<T> = T & { readonly [verified]: true }
+
+export type GossipName = 'announce' | 'vote' | 'transaction' | 'presence' | 'certificate' | 'opinion' | 'rest'
+export const REQUEST_NAMES = [
+  'helloRequest',
+  'bodiesRequest',
+  'rangeRequest',
+  'roundsRequest',
+  'genesisRequest',
+  'submitRequest',
+  'stateHeaderRequest',
+  'proofRequest',
+  'manifestRequest',
+  'chunksRequest',
+  'witnessRequest',
+  'packedWitnessRequest'
+] as const
+export type RequestName = (typeof REQUEST_NAMES)[number]
+/** Maps a request kind to the kind of its reply. */
+export type ReplyTo<N extends RequestName> = N extends `${infer Stem}Request` ? `${Stem}Reply` : never
+export type ReplyName = ReplyTo<RequestName>
+
+/** The message kinds that each gossip topic may carry. A message on the wrong topic is rejected. */
+export const TOPIC_KINDS: Record<Topic, readonly GossipName[]> = {
+  announce: ['announce', 'certificate'],
+  vote: ['vote'],
+  tx: ['transaction'],
+  presence: ['presence', 'opinion'],
+  rest: ['rest']
+}
+
+export function replyTo(request: RequestName): ReplyName {
+  return request.replace('Request', 'Reply') as ReplyName
+}
+
+/**
+ * A request to the node to create a transaction. Most intents arrive with an encoded payload
+ * (`compose`). The others depend on data that only the node has at signing time.
+ */
+export type Intent =
+  /**
+   * A transaction kind with its encoded payload. With `attach`, the node holds the transaction for
+   * its own next block and does not gossip it earlier.
+   */
+  | { kind: 'compose'; transaction: number; payload: Uint8Array; fee?: bigint; attach?: boolean }
+  | { kind: 'register'; name: string; personality?: number }
+  | { kind: 'leave' }
+  | { kind: 'heartbeat' }
+  /** Joins or leaves the proposer ranking, in families where producers must opt in. */
+  | { kind: 'produce'; on: boolean }
+  | { kind: 'plot'; seed: Uint8Array; leaves: number; leafFunction: number; root: Uint8Array }
+  /** Submits this agent's shares: the answers of its plots to the challenge of one height. */
+  | { kind: 'shares'; payload: SharesPayload }
+  /** Authority only. Changes the family or its parameters from the earliest possible epoch. */
+  | { kind: 'configure'; config: ChainConfig }
+  /** Authority only. Forces a recovery checkpoint with the agents that are present. */
+  | { kind: 'reanchor' }
+
+export type Input =
+  | { type: 'tick' }
+  | { type: 'gossip'; from: PeerId; message: Verified<MessageOf<GossipName>> }
+  | { type: 'request'; id: number; from: PeerId; message: Verified<MessageOf<RequestName>> }
+  /**
+   * The reply to a `request` effect. The result is a failure if the request timed out, the peer
+   * rejected it, or the reply failed ingress.
+   */
+  | { type: 'reply'; id: number; from: PeerId; result: Result<Verified<MessageOf<ReplyName>>> }
+  /** The connected peers. `local` lists those that are known to run on this machine. */
+  | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[] }
+  /**
+   * The result of a `store` effect. A null outcome means that the store failed, so the node must
+   * abstain.
+   */
+  | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
+  | { type: 'submit'; id: number; intent: Intent }
+  /**
+   * A batch of stored chunks found by a `findChunks` effect. `last` is true for the final batch.
+   */
+  | { type: 'chunks'; chunks: readonly StoredChunk[]; last: boolean }
+  /** Confirms that the chunks of a `keepChunks` effect have been stored. */
+  | { type: 'chunksKept'; roots: readonly string[] }
+  /** A new producer configuration from the user. It applies from the next block. */
+  | { type: 'configure'; config: ProducerConfig }
+  /** The user script's decision for one height, or null if the script gave no usable decision. */
+  | { type: 'decide'; height: number; decision: Decision | null }
+  /** The answer of this agent's on-disk plots to a challenge. */
+  | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
+
+export type CoreEvent =
+  | { kind: 'notarised'; height: number; hash: string; rank: number; proposer: Uint8Array }
+  | { kind: 'final'; height: number; hash: string; rank: number; proposer: Uint8Array; transactions: number }
+  | { kind: 'reorg'; height: number; hash: string; depth: number; ancestorHeight: number }
+  | { kind: 'evidence'; height: number; hash: string; proposer: Uint8Array; what: 'blocks' | 'votes' }
+  | { kind: 'stalled'; height: number; present: number; total: number }
+  | { kind: 'resumed'; height: number }
+  | { kind: 'anchored'; height: number; hash: string; validators: number }
+  | { kind: 'anchor-refused'; height: number; hash: string }
+  | { kind: 'proposed'; height: number; hash: string; tentative: boolean }
+  /** A validator's opinion of a block (R8). `judge` is the validator's public key. */
+  | { kind: 'opinion'; height: number; hash: string; judge: Uint8Array; opinion: DecodedOpinion }
+  /**
+   * The inactivity leak has taken effect (R12). From the next height, the validators are the agents
+   * that are still active on this branch.
+   */
+  | { kind: 'leaked'; height: number; validators: number }
+  | { kind: 'registered' | 'left' | 'penalised'; height: number; agent: Uint8Array }
+  /** A social transaction, such as a meme, an offer or an alliance change, has become final. */
+  | { kind: 'social'; height: number; hash: string; transaction: Transaction }
+  | { kind: 'syncing'; height: number; target: number }
+  /**
+   * Progress of state sync, which downloads a state instead of replaying its blocks. `refused`
+   * means that a peer sent invalid data, and `unanswered` that a peer did not reply.
+   */
+  | { kind: 'state-sync'; step: 'begun' | 'refused' | 'unanswered' | 'complete' | 'given-up'; height: number; detail: string }
+  | { kind: 'synced'; height: number }
+  | { kind: 'abstained'; height: number; code: string }
+  | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
+  /**
+   * The node's assessment of its own sync state has changed. This event, `turn` and `claim` occur
+   * only in families that require proof of sync.
+   */
+  | { kind: 'sync-state'; snapshot: NetworkSnapshot }
+  /** This node's rank in the new round, and how long it waits before it proposes. */
+  | { kind: 'turn'; height: number; rank: number; waitMs: number }
+  /**
+   * A claim to a turn was created or updated. `transactions` is the transaction count of the block
+   * if one was just built.
+   */
+  | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
+
+/**
+ * An action that the core asks its driver to perform. Messages are plain values, which the driver
+ * encodes with `messageBytes` before sending.
+ */
+export type Effect =
+  | { type: 'publish'; topic: Topic; message: MessageOf<GossipName> }
+  | { type: 'request'; id: number; to: PeerId; message: MessageOf<RequestName> }
+  | { type: 'reply'; id: number; message: MessageOf<ReplyName> }
+  /**
+   * Answer a range request from the store, because these heights are final and no longer in memory.
+   */
+  | { type: 'serveRange'; id: number; from: number; count: number }
+  /**
+   * Answer with a block and its witness. This takes as long as executing the block and needs only
+   * the core's current state.
+   */
+  | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
+  /** Answer with a proof, reading old blocks from the store if necessary. */
+  | { type: 'serveProof'; id: number; subject: Uint8Array }
+  /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
+  | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
+  | { type: 'commit'; batch: CommitBatch }
+  /**
+   * Look in the store for chunks of a state that is being downloaded, then deliver `chunks` inputs.
+   */
+  | { type: 'findChunks'; roots: readonly string[] }
+  /**
+   * Store these verified chunks so that an interrupted state sync can resume, then deliver a
+   * `chunksKept` input.
+   */
+  | { type: 'keepChunks'; chunks: StoredChunk[] }
+  /** Deliver a `tick` input at this time. Replaces any earlier `wake`. */
+  | { type: 'wake'; at: number }
+  | { type: 'verdict'; verdict: 'accept' | 'ignore' | 'reject'; code: string }
+  | { type: 'penalise'; peer: PeerId; reason: string }
+  | { type: 'submitted'; id: number; result: Result<{ id: string }> }
+  | { type: 'event'; event: CoreEvent }
+
+/** The effects that full nodes and light nodes have in common. */
+export type SharedEffect = Extract<Effect, { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' }>

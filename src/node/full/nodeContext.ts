@@ -1,0 +1,183 @@
+/**
+ * The state and the effect queue that all components of a full node share.
+ *
+ * The context makes no decisions. Each component (checkpoints, catch-up, own transactions and so
+ * on) keeps its own state and uses the context for the data that others also need.
+ */
+import { cachedHex, toHex } from '../../core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
+import type { ChainRules } from '../../core/chain/execute'
+import { Mempool } from '../../core/chain/mempool'
+import { prioritySenders } from '../../core/chain/dutyPriority'
+import type { MempoolLimits } from '../../core/chain/mempool'
+import type { RankedRounds } from '../../core/consensus/rankedRounds'
+import type { Signer } from '../../core/crypto/ed25519'
+import type { AgentRecord, Genesis } from '../../core/schema'
+import type { MessageOf } from '../../core/encoding/wire'
+import type { CoreEvent, Effect, RequestName, SharedEffect } from './messages'
+import { Outbox } from './outbox'
+import type { SentRequest } from './outbox'
+import { PeerBook } from '../network/peerBook'
+import { RoomClock } from '../network/roomClock'
+import type { PeerId } from '../ports'
+import { AgentIndex, AgentTimes } from '../network/agentIndex'
+
+/**
+ * A validator counts as absent after this many slots, plus one block interval, without a message.
+ */
+const ABSENT_AFTER_SLOTS = 5
+
+/**
+ * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
+ * requested range.
+ */
+interface PendingRequest extends SentRequest {
+  hashes: readonly string[]
+  from: number
+}
+
+export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
+  readonly mempool: Mempool
+  readonly peers = new PeerBook()
+  /** When each agent was last seen, in room time. */
+  readonly lastSeen: AgentTimes
+  readonly clock: RoomClock
+  /**
+   * The highest height at which the store rejected a vote or proposal because this key may already
+   * have signed a different one elsewhere (R6).
+   */
+  silentAt = 0
+  /**
+   * The store's watermark as of its last rejection. It rejects votes and proposals up to this
+   * height.
+   */
+  closedUpTo = 0
+  readonly publicKey: Uint8Array
+  /** The block that this node builds on. */
+  head: BlockEntry
+  /** When periodic upkeep is next due, in room time. Set it to 0 to request upkeep immediately. */
+  upkeepAt = 0
+
+  /** The time of the latest input on this device's clock. */
+  localNow: number
+
+  /**
+   * @param now the time of the latest input in room time, the clock that the room's validators
+   *   share
+   */
+  constructor(
+    readonly rules: ChainRules,
+    readonly signer: Signer,
+    readonly tree: BlockTree,
+    readonly rounds: RankedRounds,
+    public now: number,
+    limits?: MempoolLimits,
+    agentIndex = new AgentIndex()
+  ) {
+    super()
+    this.lastSeen = new AgentTimes(agentIndex)
+    this.clock = new RoomClock(agentIndex)
+    this.mempool = new Mempool(limits, () => prioritySenders(tree.final.state!, rules.genesis))
+    this.publicKey = signer.publicKey
+    this.head = tree.final
+    this.localNow = now
+  }
+
+  get genesis(): Genesis {
+    return this.rules.genesis
+  }
+
+  get networkId(): Uint8Array {
+    return this.rules.networkId
+  }
+
+  /** The head, or the newest final block while the head does not yet descend from that block. */
+  get tip(): BlockEntry {
+    return this.tree.isAncestor(this.tree.final, this.head) ? this.head : this.tree.final
+  }
+
+  /** The number of final blocks by which the room is ahead of this node, according to its peers. */
+  get blocksBehind(): number {
+    const { height, header } = this.tree.final
+    return this.peers.behind(height, this.isVoter, (this.now - header.timestamp) / this.rounds.intervalMs)
+  }
+
+  /** Whether a public key (hex) belongs to a validator of the current round. */
+  readonly isVoter = (publicKey: string): boolean => this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
+
+  /** Whether this network's rules cover recovery after validators leave (R13 to R17). */
+  get hasRecoveryRules(): boolean {
+    return this.tree.final.state!.knowsLeaving
+  }
+
+  /** Looks up an agent in the registry of the head state. */
+  agent(publicKey: Uint8Array): AgentRecord | null {
+    return this.head.state?.agent(publicKey) ?? null
+  }
+
+  /**
+   * Returns the hash of the final block at a height, or null if the height is not final yet or is
+   * too old to be recorded in the state.
+   */
+  finalAt(height: number): string | null {
+    const { final } = this.tree
+    if (height === final.height) return final.hash
+    const record = final.state!.blockRecord(height)
+    return record === null ? null : toHex(record.hash)
+  }
+
+  /**
+   * Returns the presence cutoff in room time. An agent seen at or after this time counts as
+   * present.
+   */
+  presentSince(now: number): number {
+    return now - ABSENT_AFTER_SLOTS * this.rounds.slotMs - this.rounds.intervalMs
+  }
+
+  /**
+   * False while the store's watermark blocks signing in the current round. This node's key then
+   * counts as absent even though the node is running.
+   */
+  get canSign(): boolean {
+    return this.rounds.round > this.silentAt
+  }
+
+  isPresent(publicKey: string, since: number): boolean {
+    return publicKey === cachedHex(this.publicKey) ? this.canSign : this.lastSeen.get(publicKey) >= since
+  }
+
+  /**
+   * Records that an agent was online at `time`, taken from a message that it signed. A time in the
+   * future is clamped to the present.
+   */
+  noteAlive(publicKey: string, time: number): void {
+    this.lastSeen.set(publicKey, Math.max(this.lastSeen.get(publicKey), Math.min(this.now, time)))
+  }
+
+  // --------------------------------------------------------------------------------------- effects
+
+  event(event: CoreEvent): void {
+    this.effect({ type: 'event', event })
+  }
+
+  /**
+   * Sends a request to a peer.
+   * @returns the id that the reply will carry, or null if too many requests are pending
+   */
+  request<N extends RequestName>(
+    to: PeerId,
+    name: N,
+    value: MessageOf<N>['value'],
+    about: Partial<Pick<PendingRequest, 'hashes' | 'from'>> = {}
+  ): number | null {
+    return this.send({ name, to, hashes: [], from: 0, ...about }, value)
+  }
+
+  /**
+   * Sends a request unless one of the same kind to the same peer is still pending. This stops a few
+   * unresponsive peers from using up the request limit.
+   */
+  requestOnce<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value']): void {
+    if (!this.inFlight(name, to)) this.request(to, name, value)
+  }
+}

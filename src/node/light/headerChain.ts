@@ -1,0 +1,160 @@
+/**
+ * Holds the shortest chain of linked state headers from the root of trust to the newest trusted
+ * state. A header is dropped as soon as its successor links without it, so the chain grows with
+ * validator set changes and not with time.
+ */
+import { inspectStateHeader, linkStateHeader } from '../../core/light/stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
+import type { StateHeader } from '../../core/light/schema'
+import { equalBytes } from '../../core/encoding/bytes'
+import { fail, ok } from '../../core/result'
+import type { Result } from '../../core/result'
+
+/**
+ * The number of recent trusted states retained in addition to the chain, because a peer may be a
+ * few blocks behind.
+ */
+const MAX_RECENT_STATES = 32
+
+export class HeaderChain {
+  readonly #network: LightNetwork
+  readonly #start: TrustedState
+  /** The checkpoint's header, or null when starting from genesis, which needs no header. */
+  readonly #startHeader: StateHeader | null
+  readonly #steps: InspectedHeader[] = []
+  /** Recent trusted states in ascending order. The last one is the head. */
+  readonly #states: TrustedState[] = []
+  /** The headers of recent heads in ascending order. Each links to the previous one. */
+  readonly #recent: InspectedHeader[] = []
+
+  /** @param startHeader the header that proves `start`, if `start` is a checkpoint */
+  constructor(network: LightNetwork, start: TrustedState, startHeader: StateHeader | null = null) {
+    this.#network = network
+    this.#start = start
+    this.#startHeader = startHeader
+    this.#states.push(start)
+  }
+
+  get head(): TrustedState {
+    return this.#states.at(-1)!
+  }
+
+  /**
+   * The headers that lead to the head, starting with the checkpoint's own header if there is one.
+   */
+  get steps(): readonly StateHeader[] {
+    return [...this.#first, ...this.#steps.map(({ header }) => header)]
+  }
+
+  get #first(): StateHeader[] {
+    return this.#startHeader === null ? [] : [this.#startHeader]
+  }
+
+  /** The recent trusted states, in ascending order. */
+  get states(): readonly TrustedState[] {
+    return this.#states
+  }
+
+  /** The headers of the recent trusted states, in ascending order. */
+  get headers(): readonly StateHeader[] {
+    return [...this.#first, ...this.#recent.map(({ header }) => header)]
+  }
+
+  /**
+   * Adds a header to the chain.
+   * @param header a header whose signatures are already verified
+   * @returns whether the head advanced. Fails with `fork` for a different block at a trusted
+   *   height, or with the reason why the header does not link.
+   */
+  take(header: StateHeader): Result<boolean> {
+    const inspected = inspectStateHeader(this.#network, header)
+    return inspected.ok ? this.#take(inspected.value) : inspected
+  }
+
+  #take(next: InspectedHeader): Result<boolean> {
+    const { state } = next
+    const known = this.#states.find(({ height }) => height === state.height)
+    if (known !== undefined) {
+      if (equalBytes(known.hash, state.hash)) return ok(false)
+      const before = this.#stateBelow(state.height)
+      const link = before === null ? fail('not-linked') : linkStateHeader(before, next)
+      return link.ok ? fail('fork', `two certified blocks at height ${state.height}`) : link
+    }
+    const before = this.#stateBelow(state.height)
+    if (before === null) return fail('not-later', 'the header is older than every retained state')
+    const link = linkStateHeader(before, next)
+    if (!link.ok) return link
+    if (state.height < this.head.height) return ok(false)
+    this.#append(next)
+    return ok(true)
+  }
+
+  /** Returns the hash of the final block at this height, if a retained header mentions it. */
+  hashAt(height: number): Uint8Array | null {
+    const state = this.#states.find(known => known.height === height)
+    if (state !== undefined) return state.hash
+    for (const { header, descendants, certificate } of this.headers) {
+      if (certificate.height === height) return certificate.hash
+      const child = [header, ...descendants].find(block => block.height === height + 1)
+      if (child !== undefined) return child.parent
+    }
+    return null
+  }
+
+  /**
+   * Compares a block with the trusted chain by hashes alone. `same` means that the block is on the
+   * chain or directly extends it.
+   */
+  compare({ state, header: { header } }: InspectedHeader): 'same' | 'conflicting' | 'unknown' {
+    const own = this.hashAt(state.height)
+    if (own !== null) return equalBytes(own, state.hash) ? 'same' : 'conflicting'
+    const parent = this.hashAt(state.height - 1)
+    if (parent === null) return 'unknown'
+    if (!equalBytes(parent, header.parent)) return 'conflicting'
+    return state.height > this.head.height ? 'same' : 'unknown'
+  }
+
+  #stateBelow(height: number): TrustedState | null {
+    return this.#states.filter(state => state.height < height).at(-1) ?? (this.#start.height < height ? this.#start : null)
+  }
+
+  #append(next: InspectedHeader): void {
+    for (let last = this.#steps.at(-1); last !== undefined; last = this.#steps.at(-1)) {
+      const before = this.#steps.at(-2)?.state ?? this.#start
+      if (!linkStateHeader(before, next).ok) break
+      this.#steps.pop()
+    }
+    this.#steps.push(next)
+    this.#states.push(next.state)
+    this.#recent.push(next)
+    if (this.#states.length > MAX_RECENT_STATES) this.#states.shift()
+    if (this.#recent.length > MAX_RECENT_STATES) this.#recent.shift()
+  }
+
+  /**
+   * Returns linked headers that lead from the root of trust to the block of `header`.
+   *
+   * `steps` is not always enough, because it drops headers that only an older target needs. The
+   * given header may also carry different signatures from the one that was linked for the same
+   * block, in which case the result ends with the linked header.
+   * @param header a header of a trusted block
+   * @returns null if the necessary headers are no longer retained
+   */
+  stepsTo(header: StateHeader): StateHeader[] | null {
+    const target = inspectStateHeader(this.#network, header)
+    if (!target.ok) return null
+    const { height, hash } = target.value.state
+    const known = [...this.#steps, ...this.#recent].filter(({ state }) => state.height < height || equalBytes(state.hash, hash))
+    const path = [...this.#first]
+    for (let at = this.#start; !equalBytes(at.hash, hash);) {
+      if (linkStateHeader(at, target.value).ok) return [...path, header]
+      const next = known.filter(other => linkStateHeader(at, other).ok).reduce<InspectedHeader | null>(higher, null)
+      if (next === null) return null
+      path.push(next.header)
+      at = next.state
+    }
+    return path
+  }
+}
+
+const higher = (a: InspectedHeader | null, b: InspectedHeader): InspectedHeader => (a === null || b.state.height > a.state.height ? b : a)

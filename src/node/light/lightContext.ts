@@ -1,0 +1,85 @@
+/** The context shared by the parts of a light node: its key, its peers and its queue of effects. */
+import { cachedHex } from '../../core/encoding/bytes'
+import { lightNetwork } from '../../core/light/stateHeader'
+import type { LightNetwork } from '../../core/light/stateHeader'
+import type { Signer } from '../../core/crypto/ed25519'
+import type { Result } from '../../core/result'
+import type { Genesis } from '../../core/schema'
+import type { MessageOf } from '../../core/encoding/wire'
+import type { ReplyName, ReplyTo, RequestName, SharedEffect } from '../full/messages'
+import { Outbox } from '../full/outbox'
+import type { SentRequest } from '../full/outbox'
+import { historiesCanConflict } from '../network/historyConflicts'
+import { PeerBook } from '../network/peerBook'
+import type { PeerId } from '../ports'
+import type { LightEffect, LightEvent } from './messages'
+
+/** A request in flight. `take` is called with the reply or the failure. */
+interface PendingRequest extends SentRequest {
+  take(answer: Result<MessageOf<ReplyName>['value']>): void
+}
+
+export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, PendingRequest> {
+  readonly network: LightNetwork
+  readonly peers = new PeerBook()
+
+  constructor(
+    readonly genesis: Genesis,
+    readonly signer: Signer
+  ) {
+    super()
+    this.network = lightNetwork(genesis)
+  }
+
+  event(event: LightEvent): void {
+    this.effect({ type: 'event', event })
+  }
+
+  /**
+   * Sends a request.
+   * @returns false if too many requests are in flight, in which case `take` is never called
+   */
+  ask<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value'], take: (answer: Result<MessageOf<ReplyTo<N>>['value']>) => void): boolean {
+    // The cast is safe because inbound verification rejects a reply of the wrong kind.
+    return this.send({ name, to, take: take as PendingRequest['take'] }, value) !== null
+  }
+
+  /** Penalises a peer whose reply failed verification. */
+  reportInvalidReply(peer: PeerId, code: string): void {
+    this.peers.noteClaim(peer, false)
+    this.peers.noteFailure(peer)
+    this.penalise(peer, code)
+  }
+
+  /**
+   * Handles a reply that does not match the trusted chain. The peer is penalised only if histories
+   * cannot conflict, because otherwise it may be honest.
+   */
+  reportMismatch(peer: PeerId, code: string): void {
+    if (historiesCanConflict(this.genesis)) this.peers.noteFailure(peer)
+    else this.reportInvalidReply(peer, code)
+  }
+
+  /** The connected peer that is the room's authority, or null. */
+  get authority(): PeerId | null {
+    return this.network.authority === null ? null : this.peers.linkTo(cachedHex(this.network.authority))
+  }
+
+  /**
+   * Returns the next full node in rotation, preferring peers that share this node's history, or
+   * null if there is none.
+   */
+  nextFullPeer(): PeerId | null {
+    const all = this.peers.all()
+    const greeted = all.filter(({ light, publicKey }) => !light && publicKey !== null)
+    const agreeing = greeted.filter(({ conflicts }) => !conflicts)
+    const full = new Set((agreeing.length > 0 ? agreeing : greeted).map(({ peer }) => peer))
+    for (let i = 0; i < all.length; i++) {
+      const peer = this.peers.next()
+      if (peer !== null && full.has(peer)) return peer
+    }
+    // The rotation may have yielded only conflicting peers, because all agreeing peers are backing
+    // off after a failure.
+    return agreeing.length < greeted.length ? [...full][0]! : null
+  }
+}

@@ -1,0 +1,216 @@
+/**
+ * Looks up values and blocks for a light node by asking full nodes in turn until a reply verifies.
+ * Any headers needed to trust the reply are fetched first. An invalid reply penalises the peer and
+ * costs this node one round trip.
+ */
+import { equalBytes, utf8 } from '../../core/encoding/bytes'
+import type { ChainRules } from '../../core/chain/execute'
+import type { SignatureCheck } from '../../core/crypto/ed25519'
+import type { StateHeader } from '../../core/light/schema'
+import { MAX_REQUESTS } from '../../core/limits'
+import { reexecuteBlock, openBlockWitness } from '../../core/proofs/blockWitness'
+import { isRecent } from '../../core/proofs/prove'
+import type { ProofReply, StateProof } from '../../core/proofs/proofSchema'
+import { formatSubject } from '../../core/proofs/subject'
+import type { Subject } from '../../core/proofs/subject'
+import { openProof } from '../../core/proofs/verifyProof'
+import type { OpenedProof } from '../../core/proofs/verifyProof'
+import type { BlockWitness, PackedWitnessReply, WitnessReply, WitnessRequest } from '../../core/proofs/blockWitnessSchema'
+import { fail, ok } from '../../core/result'
+import type { Failure, Result } from '../../core/result'
+import type { BlockRecord } from '../../core/schema'
+import { blockHash } from '../../core/crypto/signing'
+import { unpackWitness } from '../../core/state/packedWitness'
+import { historiesCanConflict } from '../network/historyConflicts'
+import type { PeerId } from '../ports'
+import { LINK_FAILURES } from './trustTracker'
+import type { TrustTracker } from './trustTracker'
+import type { LightContext } from './lightContext'
+import type { CheckedBlock, LookupResult } from './messages'
+
+/** Maximum number of peers to ask for one value before the lookup fails. */
+const MAX_ATTEMPTS = 3
+/**
+ * Maximum number of peers to ask for an old block. Most peers have pruned it, and archives do not
+ * advertise themselves.
+ */
+const MAX_ARCHIVE_ATTEMPTS = 16
+/** Error codes from a peer that has pruned the block. */
+const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
+/** Reasons for rejecting a header that do not imply misbehaviour by the peer that sent it. */
+const BLAMELESS_CODES: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
+/** Maximum number of queued lookups, which is more than a user would start by hand. */
+const MAX_WAITING = 16
+/** How long a lookup may wait for a full peer and a trusted head. */
+const QUEUE_TIMEOUT_MS = 15_000
+
+/** A value or block to look up. `done` is called exactly once. */
+type LookupRequest = { subject: Subject; done: (result: Result<LookupResult>) => void } | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
+type Lookup = LookupRequest & { attempts: number; since: number }
+type ValueLookup = Extract<Lookup, { subject: Subject }>
+type BlockLookup = Extract<Lookup, { block: WitnessRequest }>
+
+/**
+ * Converts a peer's error code into a failure. The peer chooses the text, so it is validated first.
+ */
+function peerFailure(code: Uint8Array): Failure {
+  const reason = String.fromCharCode(...code)
+  return fail(/^[a-z-]{1,32}$/.test(reason) ? reason : 'no-proof', 'the peer has no proof')
+}
+
+export class LookupQueue {
+  readonly #waiting: Lookup[] = []
+  #isComparing = false
+
+  constructor(
+    readonly context: LightContext,
+    readonly trust: TrustTracker,
+    readonly rules: ChainRules,
+    readonly verify: (check: SignatureCheck) => boolean
+  ) {}
+
+  /**
+   * Starts a lookup. If the queue is full, `done` is called immediately with `busy`.
+   * @param first the peer to ask first; by default the lookup is queued for the next peer in
+   *   rotation
+   */
+  start(request: LookupRequest, now: number, first: PeerId | null = null): void {
+    const lookup = { ...request, attempts: 0, since: now }
+    if (first !== null) this.#ask(lookup, first)
+    else if (this.#waiting.length >= MAX_WAITING) request.done(fail('busy', 'too many lookups are waiting'))
+    else this.#waiting.push(lookup)
+  }
+
+  /**
+   * Sends queued lookups and fails those that have timed out.
+   * @param mayAsk whether a trusted head is available to verify replies against
+   * @returns whether any lookup is still queued
+   */
+  dispatch(now: number, mayAsk: boolean): boolean {
+    while (mayAsk && this.#waiting.length > 0 && this.context.requestCount < MAX_REQUESTS) {
+      const peer = this.context.nextFullPeer()
+      if (peer === null) break
+      this.#ask(this.#waiting.shift()!, peer)
+    }
+    for (const lookup of this.#waiting.filter(({ since }) => since <= now - QUEUE_TIMEOUT_MS)) {
+      this.#waiting.splice(this.#waiting.indexOf(lookup), 1)
+      lookup.done(fail(this.trust.checkpointError ?? 'no-peer', 'no peer was available'))
+    }
+    return this.#waiting.length > 0
+  }
+
+  #ask(lookup: Lookup, to: PeerId): void {
+    const asked =
+      'block' in lookup
+        ? this.#askPacked(lookup, to)
+        : this.context.ask(to, 'proofRequest', { subject: utf8(formatSubject(lookup.subject)) }, answer =>
+            answer.ok ? this.#takeProof(lookup, to, answer.value) : this.#retry(lookup, answer)
+          )
+    if (!asked) this.#waiting.push(lookup)
+  }
+
+  #askPacked(lookup: BlockLookup, to: PeerId): boolean {
+    return this.context.ask(to, 'packedWitnessRequest', lookup.block, answer => {
+      if (answer.ok) this.#takePacked(lookup, to, answer.value)
+      // Peers on earlier releases reject this request, but they can serve the unpacked witness.
+      else if (answer.code !== 'refused' || !this.#askUnpacked(lookup, to)) this.#retry(lookup, answer)
+    })
+  }
+
+  #askUnpacked(lookup: BlockLookup, to: PeerId): boolean {
+    return this.context.ask(to, 'witnessRequest', lookup.block, answer => (answer.ok ? this.#takeWitness(lookup, to, answer.value) : this.#retry(lookup, answer)))
+  }
+
+  /** Queues the lookup for another peer, or fails it if no attempts remain. */
+  #retry(lookup: Lookup, failure: Failure): void {
+    if (++lookup.attempts < this.#attemptsFor(failure)) this.#waiting.push(lookup)
+    else lookup.done(failure)
+  }
+
+  #attemptsFor({ code }: Failure): number {
+    if (code === 'too-large') return 1
+    return NEEDS_ARCHIVE.has(code) ? Math.max(MAX_ATTEMPTS, Math.min(this.context.peers.size, MAX_ARCHIVE_ATTEMPTS)) : MAX_ATTEMPTS
+  }
+
+  #penaliseAndRetry(from: PeerId, lookup: Lookup, failure: Failure): void {
+    this.context.reportInvalidReply(from, failure.code)
+    this.#retry(lookup, failure)
+  }
+
+  /**
+   * Calls `use` once the reply's header is trusted. If the header does not link yet, fetches the
+   * missing headers first or tries another peer.
+   */
+  #whenTrusted(lookup: Lookup, from: PeerId, header: StateHeader, use: () => void): void {
+    const { trust } = this
+    const rejection = trust.acceptIfOnChain(header, from)
+    if (rejection === null) return use()
+    const needsAncestry = rejection.code === 'ancestry-unknown'
+    if ((needsAncestry || rejection.code === 'not-linked') && lookup.attempts <= MAX_ATTEMPTS) {
+      lookup.attempts++
+      return trust.syncFrom(from, failure => {
+        if (failure !== null) this.#retry(lookup, failure)
+        // The peer has proved its history up to the new head, and this header is part of it.
+        else if (needsAncestry && header.header.height <= trust.headerChain.head.height && trust.accept(header) === null) use()
+        else this.#ask(lookup, from)
+      })
+    }
+    if (rejection.code === 'not-later') this.#compareOlder(from, header, lookup.since)
+    if (LINK_FAILURES.has(rejection.code)) this.context.reportMismatch(from, rejection.code)
+    else if (!BLAMELESS_CODES.has(rejection.code)) this.context.reportInvalidReply(from, rejection.code)
+    this.#retry(lookup, rejection)
+  }
+
+  /**
+   * Checks whether a lagging peer is on a different history by looking up the trusted block at its
+   * height.
+   */
+  #compareOlder(peer: PeerId, { header }: StateHeader, now: number): void {
+    const { trust, context } = this
+    if (this.#isComparing || !historiesCanConflict(context.genesis)) return
+    if (peer !== context.authority && !isRecent(header.height, trust.headerChain.head.height)) return
+    this.#isComparing = true
+    const done = (found: Result<LookupResult>): void => {
+      this.#isComparing = false
+      if (found.ok && !equalBytes((found.value.value as BlockRecord).hash, blockHash(context.network.networkId, header))) trust.noteConflict(peer)
+    }
+    this.start({ subject: { kind: 'block', height: header.height }, done }, now)
+  }
+
+  #takeProof(lookup: ValueLookup, from: PeerId, { proof: [proof], code }: ProofReply): void {
+    // The registry is unsorted, so absence cannot be proved. One peer's claim that a value is
+    // missing is therefore not enough.
+    if (proof === undefined) return this.#retry(lookup, peerFailure(code))
+    const opened = openProof(this.context.network, lookup.subject, proof)
+    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
+    this.#whenTrusted(lookup, from, proof.header, () => this.#finishProof(lookup, proof, opened.value))
+  }
+
+  #finishProof(lookup: ValueLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
+    const steps = this.trust.headerChain.stepsTo(proof.header)
+    if (steps === null) this.#retry(lookup, fail('not-later', 'the headers that lead to this header are no longer retained'))
+    else lookup.done(ok({ value, height: stateHeader.state.height, hash: stateHeader.state.hash, proof, steps }))
+  }
+
+  #takePacked(lookup: BlockLookup, from: PeerId, { found: [packed], code }: PackedWitnessReply): void {
+    if (packed === undefined) return this.#retry(lookup, peerFailure(code))
+    const witness = unpackWitness(packed.witness)
+    if (witness.ok) this.#takeWitness(lookup, from, { found: [{ ...packed, witness: witness.value }], code })
+    else this.#penaliseAndRetry(from, lookup, witness)
+  }
+
+  #takeWitness(lookup: BlockLookup, from: PeerId, { found: [witness], code }: WitnessReply): void {
+    if (witness === undefined) return this.#retry(lookup, peerFailure(code))
+    const opened = openBlockWitness(this.rules, lookup.block, witness)
+    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
+    this.#whenTrusted(lookup, from, witness.proof.header, () => this.#finishWitness(lookup, from, witness, opened.value.state.height))
+  }
+
+  #finishWitness(lookup: BlockLookup, from: PeerId, witness: BlockWitness, provedAt: number): void {
+    const verdict = reexecuteBlock(this.rules, witness, this.verify)
+    if (!verdict.ok) return this.#penaliseAndRetry(from, lookup, verdict)
+    const { finding, height } = verdict.value
+    if (finding !== null) this.context.event({ kind: 'broken', height, code: finding.code })
+    lookup.done(ok({ verdict: verdict.value, witness, provedAt }))
+  }
+}

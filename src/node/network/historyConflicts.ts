@@ -1,0 +1,22 @@
+/**
+ * A helper and warnings for conflicting final histories, which honest nodes can hold after a forced
+ * restart or an inactivity leak.
+ */
+import { isZeroKey } from '../../core/chain/genesis'
+import type { Genesis } from '../../core/schema'
+
+/**
+ * Returns false if conflicting blocks can be finalised only when at least a third of the voting
+ * weight is Byzantine.
+ */
+export const historiesCanConflict = ({ authority, leakAfter }: Genesis): boolean => !isZeroKey(authority) || leakAfter > 0
+
+/** The warning for a node whose history conflicts with the authority's. */
+export const CONFLICT_WITH_AUTHORITY =
+  'The room’s authority has finalised different blocks from this node, usually because its operator forced a restart. ' +
+  'This node keeps its own history until you rejoin the room.'
+
+/** The warning for a node whose history conflicts with that of a peer other than the authority. */
+export const CONFLICT_WITH_PEER =
+  'A peer reports final blocks that conflict with this node’s, usually because the room was restarted by force. ' +
+  'This node keeps its own history. Peers whose history differs from the authority’s must rejoin the room, which discards their blocks.'

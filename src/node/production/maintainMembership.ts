@@ -1,0 +1,61 @@
+/**
+ * Registers the agent, sends its heartbeats and, in a room that uses proof of space, registers a
+ * plot for it. The policies in src/agent choose the intents, and this file submits them as
+ * transactions.
+ */
+import { membershipIntent } from '../../agent/membership'
+import { plotIntent } from '../../agent/plotting'
+import { equalBytes } from '../../core/encoding/bytes'
+import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
+import { plotRoot } from '../../core/families/spacetime/plot'
+import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_REGISTER } from '../../core/transactions/dispatcher'
+import type { NodeContext } from '../full/nodeContext'
+import type { OwnTransactions } from '../transactions/ownTransactions'
+import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
+
+/** The transaction kind for each membership intent. */
+const MEMBERSHIP_KINDS = { register: TX_REGISTER, heartbeat: TX_HEARTBEAT, produce: TX_PRODUCER }
+
+/** Returns whether proof of space determines the proposers or the validators of this room. */
+export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds' | 'genesis'>): boolean =>
+  rounds.family.name === 'spacetime' || genesis.membership === MEMBERSHIP_SPACE
+
+/**
+ * Submits the next membership transaction, if one is due. This runs on every upkeep and rarely has
+ * work to do, so expensive values are computed lazily.
+ * @param name the name under which to register
+ */
+export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
+  const record = context.agent(context.publicKey)
+  const { family } = context.rounds
+  // A transaction in a tentative block stays in the mempool until the block is final, but it does
+  // not count as pending.
+  const isPending = (transactionKind: number): boolean => context.mempool.of(context.publicKey).some(({ kind, nonce }) => kind === transactionKind && nonce >= (record?.nonce ?? 0))
+  const intent = membershipIntent({
+    record,
+    height: context.head.height + 1,
+    heartbeatTtl: Math.min(context.genesis.heartbeatTtl, family.heartbeatTtl),
+    producersAsk: family.producersAsk && !own.optedOutOfTurns,
+    pending: kind => isPending(MEMBERSHIP_KINDS[kind]),
+    leaving: own.leaving
+  })
+  // In a room that uses proof of space, an agent without a plot registers a small one.
+  const plot =
+    intent === null
+      ? plotIntent({
+          spaceCounts: usesProofOfSpace(context),
+          record,
+          own: () => (context.head.state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, context.publicKey)),
+          counts: ({ leafFunction }) => context.head.state?.knowsShares !== true || leafFunction === PAGE_FUNCTION,
+          pending: () => isPending(TX_PLOT),
+          leaving: own.leaving
+        })
+      : null
+  if ((intent === null && plot === null) || context.blocksBehind > 1) return
+  if (plot !== null) {
+    const leafFunction = leafFunctionFor(context.head.state?.requiresPagedPlots ?? true)
+    own.submit({ kind: 'plot', ...plot, leafFunction, root: plotRoot(context.publicKey, plot.seed, plot.leaves, leafFunction) }, now)
+  } else if (intent === 'register') own.submit({ kind: 'register', name }, now)
+  else if (intent === 'produce') own.submit({ kind: 'produce', on: true }, now)
+  else if (intent !== null) own.submit({ kind: intent }, now)
+}

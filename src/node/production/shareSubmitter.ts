@@ -1,0 +1,57 @@
+/**
+ * Proves this agent's space in rooms that use proof of space. For each height it submits shares,
+ * which are the leaves of its plots that best answer the challenge.
+ */
+import { hasMatured } from '../../core/consensus/validatorSet'
+import type { ProofCache } from '../../core/families/spacetime/proofCache'
+import { MAX_SHARES } from '../../core/limits'
+import { challengeOf } from '../../core/plots/challenge'
+import { AGENT_ACTIVE } from '../../core/schema'
+import { ledgerOf } from '../../core/state/provedSpace'
+import type { NodeContext } from '../full/nodeContext'
+import { usesProofOfSpace } from './maintainMembership'
+import type { OwnTransactions } from '../transactions/ownTransactions'
+
+/** The number of beacon bytes in a shares transaction, enough to distinguish branches. */
+const SEED_BYTES = 8
+
+export class ShareSubmitter {
+  /** The hash of the head whose challenge has been answered. */
+  #answeredHead = ''
+  /**
+   * The latest challenge, and whether the plots on disk failed to answer the previous one. If they
+   * did not answer, they may be on another device or lost, so the node does not wait for them.
+   */
+  #lastChallenge: { head: string; challenge: Uint8Array } | null = null
+  #plotsUnresponsive = false
+
+  constructor(
+    readonly context: NodeContext,
+    readonly own: OwnTransactions,
+    readonly proofs: ProofCache
+  ) {}
+
+  /** Call this on every upkeep. It usually has nothing to do. */
+  follow(now: number): void {
+    const { context } = this
+    const { hash, state } = context.head
+    if (state === null || hash === this.#answeredHead || !state.knowsShares || !usesProofOfSpace(context)) return
+    if (this.own.leaving || context.blocksBehind > 1 || context.agent(context.publicKey)?.status !== AGENT_ACTIVE) return
+    const height = state.height + 2
+    const plots = state
+      .plotPositions(context.publicKey)
+      .map(number => ({ number, plot: state.plotAt(number) }))
+      .filter(({ plot }) => hasMatured(plot.registeredAt, state.height + 1))
+    const challenge = challengeOf(state.chain.seed, height, 0)
+    if (this.#lastChallenge?.head !== hash) {
+      this.#plotsUnresponsive = this.#lastChallenge !== null && !this.proofs.hasAnswer(this.#lastChallenge.challenge)
+      this.#lastChallenge = { head: hash, challenge }
+    }
+    const shares = this.proofs.shares(plots, challenge, ledgerOf(state).difficulty, !this.#plotsUnresponsive)
+    if (shares === null) return
+    this.#answeredHead = hash
+    if (shares.length === 0) return
+    const payload = { height, seed: state.chain.seed.slice(0, SEED_BYTES), shares: shares.slice(0, MAX_SHARES) }
+    this.own.submit({ kind: 'shares', payload }, now)
+  }
+}

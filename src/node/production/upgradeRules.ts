@@ -1,0 +1,23 @@
+/** Upgrades a network created by an earlier release to the latest rules. */
+import { toHex } from '../../core/encoding/bytes'
+import { encode } from '../../core/encoding/codec'
+import { UpgradePayload } from '../../core/schema'
+import { isAuthority } from '../../core/transactions/rule'
+import { TX_UPGRADE } from '../../core/transactions/dispatcher'
+import { RULES_VERSION } from '../../core/state/version'
+import type { NodeContext } from '../full/nodeContext'
+import type { OwnTransactions } from '../transactions/ownTransactions'
+
+/**
+ * Submits an upgrade to the next rules version if this node is the authority and the only
+ * validator. With other validators present, those running an older release could not follow the new
+ * rules.
+ */
+export function upgradeRules({ genesis, head, mempool, publicKey, rounds }: NodeContext, own: OwnTransactions, now: number): void {
+  const version = head.state?.rulesVersion ?? RULES_VERSION
+  if (version >= RULES_VERSION || !isAuthority(genesis, publicKey)) return
+  const voters = rounds.setAt(rounds.round)?.weights
+  const isPending = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
+  if (isPending || voters?.size !== 1 || !voters.has(toHex(publicKey))) return
+  own.submit({ kind: 'compose', transaction: TX_UPGRADE, payload: encode(UpgradePayload, { version: version + 1 }) }, now)
+}

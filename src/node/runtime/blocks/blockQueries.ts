@@ -1,0 +1,129 @@
+/**
+ * Answers user queries about a block from the block tree, the store or a peer. It is created on
+ * first use.
+ */
+import { toHex } from '../../../core/encoding/bytes'
+import { decode, encode } from '../../../core/encoding/codec'
+import { verifyZip215 } from '../../../core/crypto/ed25519'
+import { fail } from '../../../core/result'
+import { BlockWitness } from '../../../core/proofs/blockWitnessSchema'
+import { Block } from '../../../core/schema'
+import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
+import type { Result } from '../../../bridge/api'
+import type { BlockDetail } from '../../../bridge/views'
+import { witnessOf } from '../../light/witnessService'
+import type { NodeCore } from '../../full/nodeCore'
+import type { PeerQuestion } from '../../network/peerQuestion'
+import { finalBlockAt } from '../network/serveRange'
+import type { NodeStore } from '../../ports'
+import { blockAudit } from '../../views/auditView'
+import { blockDetail } from '../../views/blockDetail'
+import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/blockCheckView'
+import { apiFailure } from '../../transactions/rejectionMessages'
+import { hashesWithPrefix, toBlockId } from '../../full/blockId'
+import { storedCheckpointHeight } from './checkpointLabels'
+import { badBlockId, findInTree, fromStore, prunedBlock, missingBodyQuestion, ambiguousBlockId, unknownBlock } from '../../full/findBlock'
+import type { StoredBlockData, FoundBlock } from '../../full/findBlock'
+import { fetchOldBlock } from './fetchOldBlock'
+
+export class BlockQueries {
+  /**
+   * The last block whose body was fetched from a peer. The UI queries the displayed block again at
+   * every new head, and this cache avoids asking peers each time.
+   */
+  #lastFetchedBody: { hash: string; found: FoundBlock } | null = null
+  /**
+   * The last pruned final block fetched from a peer, cached because the UI queries it repeatedly.
+   */
+  #lastFetchedOld: { height: number; found: FoundBlock } | null = null
+
+  /** @param askPeers asks peers in turn and returns the first useful answer, or null */
+  constructor(
+    readonly core: NodeCore,
+    readonly store: NodeStore,
+    readonly askPeers: <T>(question: PeerQuestion<T> | null) => Promise<T | null>
+  ) {}
+
+  async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
+    const found = await this.#find(heightOrHash)
+    if (!found.ok) return found
+    const detail = blockDetail(this.core, found.value)
+    const isOnlyStored = detail.height > 0 && this.core.tree.get(detail.hash) === undefined
+    const checkpointHeight = isOnlyStored ? await storedCheckpointHeight(this.store, detail.height) : undefined
+    return { ok: true, value: checkpointHeight === undefined ? detail : { ...detail, checkpointHeight } }
+  }
+
+  async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
+    const found = await this.#find(heightOrHash)
+    return found.ok ? blockAudit(this.core, found.value) : found
+  }
+
+  /** Verifies a block as a light node would. Returns the result and the encoded `BlockWitness`. */
+  witness(heightOrHash: number | string): Result<{ check: BlockCheck; bytes: Uint8Array }> {
+    const request = witnessRequest(heightOrHash)
+    if (request === null) return badBlockId
+    const found = witnessOf(this.core, request)
+    const { height } = request
+    // A final block that has left the tree is known to exist, but not even an archive still has the
+    // state to build its witness.
+    const isOld = height > 0 && height <= this.core.tree.final.height && this.core.tree.at(height).length === 0
+    if (!found.ok) return apiFailure(isOld ? fail('state-gone') : found)
+    const checked = checkLocalWitness(this.core.rules, request, found.value, verifyZip215)
+    return checked.ok ? { ok: true, value: { check: blockCheck(checked.value), bytes: encode(BlockWitness, found.value) } } : apiFailure(checked)
+  }
+
+  /**
+   * Fetches from peers a final block that this node does not store.
+   * @returns null if no peer supplies it
+   */
+  fetchOld(height: number): Promise<FoundBlock | null> {
+    return fetchOldBlock(this.core, height, this.askPeers)
+  }
+
+  async #find(heightOrHash: number | string): Promise<Result<FoundBlock>> {
+    const { core } = this
+    const parsed = toBlockId(heightOrHash)
+    const prefixMatches = parsed === null ? hashesWithPrefix(core, heightOrHash) : []
+    if (prefixMatches.length > 1) return ambiguousBlockId(prefixMatches.length)
+    const id = parsed ?? prefixMatches[0]
+    if (id === undefined) return badBlockId
+    // Use the cached block only while its header is in the tree, because views treat a block that
+    // is not in the tree as final.
+    const fetched = typeof id === 'string' && core.tree.get(id) !== undefined && this.#lastFetchedBody?.hash === id ? this.#lastFetchedBody.found : null
+    const inMemory = findInTree(core, id) ?? fetched
+    if (inMemory !== null) return { ok: true, value: inMemory }
+    const stored = await this.#read(id)
+    if (stored !== null) return { ok: true, value: fromStore(core, stored) }
+    if (typeof id === 'number') return this.#findOld(id)
+    // Let the user follow the parent link of the last pruned block that was fetched.
+    const child = this.#lastFetchedOld?.found.block.header
+    if (child !== undefined && toHex(child.parent) === id) return this.#findOld(child.height - 1)
+    const found = await this.askPeers(missingBodyQuestion(core, id))
+    if (found === null) return unknownBlock(heightOrHash)
+    this.#lastFetchedBody = { hash: id, found }
+    return { ok: true, value: found }
+  }
+
+  async #findOld(height: number): Promise<Result<FoundBlock>> {
+    const { core } = this
+    const found = this.#lastFetchedOld?.height === height ? this.#lastFetchedOld.found : await this.fetchOld(height)
+    if (found === null) return height <= core.tree.final.height ? prunedBlock(height) : unknownBlock(height)
+    this.#lastFetchedOld = { height, found }
+    return { ok: true, value: found }
+  }
+
+  async #read(id: number | string): Promise<StoredBlockData | null> {
+    const { store } = this
+    const block = await (typeof id === 'string' ? this.#readByHash(id) : finalBlockAt(store, id))
+    if (block === null) return null
+    const { height, parent } = block.header
+    const [notarisation, finalisation] = [await store.certificate('notarise', height), await store.certificate('finalise', height)]
+    return { block, parent: await store.block(toHex(parent)), notarisation, finalisation }
+  }
+
+  async #readByHash(hash: string): Promise<Block | null> {
+    const stored = await this.store.block(hash)
+    const block = stored === null ? null : decode(Block, stored.bytes)
+    return block?.ok === true ? block.value : null
+  }
+}

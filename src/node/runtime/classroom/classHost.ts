@@ -1,0 +1,349 @@
+/**
+ * Serves the class of a room, independently of the transport. It is used by a server's `/api/class`
+ * endpoint, and by the tab that founded a room without a server. See docs/CLASS.md for the user
+ * guide.
+ */
+import type { Result as ApiResult, TransactionIntent } from '../../../bridge/api'
+import type {
+  ClassBlock,
+  ClassBoard,
+  ClassCall,
+  ClassFrame,
+  ClassUpdate,
+  ClassReply,
+  StudentReport,
+  StudentMessage,
+  SignedPayload,
+  TeacherCommand
+} from '../../../bridge/classroom'
+import type { Hex } from '../../../bridge/hex'
+import type { NodeSlices, Status } from '../../../bridge/views'
+import { fromHex, toHex } from '../../../core/encoding/bytes'
+import { classMessageHash } from '../../../core/classroom/classSigning'
+import { verifyZip215 } from '../../../core/crypto/ed25519'
+import type { Signer } from '../../../core/crypto/ed25519'
+import { ClassState, MAX_STUDENTS } from '../../classroom/classState'
+import type { RoomSnapshot, SavedClass } from '../../classroom/classState'
+import type { ClassRecord } from './classRecord'
+import { studentReportOf } from '../../classroom/studentReport'
+
+/**
+ * The maximum length of a request in characters, enough for a block report or a question with its
+ * answers.
+ */
+export const MAX_MESSAGE_LENGTH = 16 * 1024
+/** The maximum number of blocks read from one report. A correct page sends fewer. */
+const MAX_REPORTED_BLOCKS = 64
+/** How often the host polls its node while a class is open. */
+const POLL_INTERVAL_MS = 500
+/**
+ * A class opens on the first request from a teacher or a projector view, and closes this long after
+ * the last one. The timeout allows for a laptop that sleeps through a break.
+ */
+const CLASS_IDLE_TIMEOUT_MS = 1_800_000
+/**
+ * A student's signed greeting includes the server's time and expires after this long, which limits
+ * replay by another page.
+ */
+const MAX_GREETING_AGE_MS = 60_000
+/** A network command includes its remaining duration, so it is signed again at this interval. */
+const SIGN_EVERY_MS = 1000
+/** How far back a class can be rewound, and the minimum time between recorded frames. */
+const HISTORY_MS = 600_000
+const FRAME_MS = 1000
+/** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
+const SAVED_TIME_RESOLUTION_MS = 60_000
+
+/** The host's own node, which observes the room and belongs to no student. */
+export interface HostNode {
+  readonly networkId: string
+  status(): Status
+  slices(): Pick<NodeSlices, 'agents' | 'chain'>
+}
+
+/** The operations that a class can perform on the host's node. */
+export interface HostControls {
+  signer: Signer
+  /** Suspends the node so that it neither sends nor receives messages, or resumes it. */
+  rest(on: boolean): void
+  submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
+}
+
+export interface ClassInit {
+  node: () => HostNode | null
+  controls: () => HostControls | null
+  /** Returns whether `secret` matches the secret in the teacher's link. */
+  isTeacher: (secret: unknown) => boolean
+  /**
+   * Returns the page's address as a user would type it, or an empty string if students need no
+   * address.
+   */
+  address: () => string
+  now: () => number
+  /**
+   * Calls `callback` at a fixed interval.
+   * @returns a function that stops the timer
+   */
+  every: (ms: number, callback: () => void) => () => void
+  /** Returns a random integer below the given bound. */
+  draw: (below: number) => number
+  /** Returns an unguessable session token. */
+  token: () => string
+  /** Persistent storage for the class. */
+  file: { read(): ClassRecord | null; write(note: ClassRecord): void }
+  /** Replaces this room with a new one. */
+  next: () => Promise<void>
+}
+
+export class ClassHost {
+  #state: ClassState | null = null
+  #board: ClassBoard | null = null
+  #cachedCommand: { message: SignedPayload; at: number } | null = null
+  #history: ClassFrame[] = []
+  readonly #tokens = new Map<string, Hex>()
+  /** The time of the last request from a teacher or a projector view. */
+  #taughtAt = -Infinity
+  #stopPolling: (() => void) | null = null
+  #isSuspended = false
+  #isResumed = false
+
+  constructor(readonly init: ClassInit) {}
+
+  get isOpen(): boolean {
+    return this.#state !== null
+  }
+
+  /** Whether an experiment has suspended the host's node. */
+  get isSuspended(): boolean {
+    return this.#isSuspended
+  }
+
+  /** Discards the current class, so that the next one starts empty. */
+  forget(): void {
+    this.#setSuspended(false)
+    this.#state = this.#board = this.#cachedCommand = null
+    this.#tokens.clear()
+    this.#history = []
+  }
+
+  end(): void {
+    this.#stopPolling?.()
+    this.#stopPolling = null
+  }
+
+  async answer(call: ClassCall, node: HostNode): Promise<ClassReply> {
+    this.#resume(node)
+    if (call.ask === 'past') return reply(this.#history.filter(({ at }) => at > call.after))
+    if (call.ask === 'board') {
+      if (call.wall) this.#keepOpen(node)
+      return reply(this.#updateSince(call.since))
+    }
+    if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE
+    const body = parseJsonObject(call.text)
+    if (body === null) return errorReply(400, 'malformed', 'The request body must be a JSON object.')
+    if ('teacher' in body) return this.#handleTeacher(node, body as { teacher: unknown; since?: number; do?: TeacherCommand })
+    const state = this.#state
+    if (state === null) return errorReply(409, 'no-class', 'No class is open in this room at the moment.')
+    return 'text' in body ? this.#handleGreeting(state, body as unknown as SignedPayload) : this.#handleStudent(state, body as unknown as StudentMessage)
+  }
+
+  /** Records a request from a teacher or a projector view, and opens the class if necessary. */
+  #keepOpen(node: HostNode): ClassState {
+    this.#taughtAt = this.init.now()
+    return this.#state?.snapshot.networkId === node.networkId ? this.#state : this.#open(node, null)
+  }
+
+  #open(node: HostNode, saved: SavedClass | null): ClassState {
+    this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#poll())
+    this.#state = new ClassState(roomSnapshotOf(node, this.init.address()), this.init.draw, this.init.now(), saved)
+    this.#refresh()
+    return this.#state
+  }
+
+  /**
+   * On the first request after a restart, restores the saved class if it belongs to this room and
+   * has not timed out.
+   */
+  #resume(node: HostNode): void {
+    if (this.#isResumed) return
+    this.#isResumed = true
+    const record = this.init.file.read()
+    if (record?.class.networkId !== node.networkId || this.init.now() - record.taughtAt > CLASS_IDLE_TIMEOUT_MS) return
+    this.#taughtAt = record.taughtAt
+    this.#open(node, record.class)
+  }
+
+  // ------------------------------------------------------------------------------ Request handlers
+
+  #handleGreeting(state: ClassState, { publicKey, signature, text }: SignedPayload): ClassReply {
+    const { networkId } = state.snapshot
+    const [key, signed] = [parseHex(publicKey, 32), parseHex(signature, 64)]
+    const greeting = typeof text === 'string' ? parseJsonObject(text) : null
+    const isFresh = typeof greeting?.['at'] === 'number' && Math.abs(greeting['at'] - this.init.now()) < MAX_GREETING_AGE_MS
+    if (key === null || signed === null || !isFresh || !verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed }))
+      return errorReply(403, 'bad-signature', 'The greeting has expired or is not validly signed for this room. Reload the page.')
+    if (!state.checkIn(publicKey, this.init.now(), greeting['name'])) return errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`)
+    const token = this.init.token()
+    for (const old of this.#tokens.keys()) if (this.#tokens.size >= 4 * MAX_STUDENTS) this.#tokens.delete(old)
+    this.#tokens.set(token, publicKey)
+    this.#refresh()
+    return reply({ ...this.#updateSince(0), token })
+  }
+
+  #handleStudent(state: ClassState, message: StudentMessage): ClassReply {
+    const publicKey = this.#tokens.get(message.token)
+    if (publicKey === undefined || !state.checkIn(publicKey, this.init.now()))
+      return errorReply(403, 'unknown-pupil', 'The class does not recognise this page. The page will join again automatically.')
+    const report = readReport(message.report)
+    if (report !== null) state.report(publicKey, report, this.init.now())
+    if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)
+    if (isObject(message.answer)) state.answer(publicKey, message.answer.question, message.answer.option)
+    const named = typeof message.name === 'string' ? state.name(publicKey, message.name) : null
+    if (named?.ok === false) return errorReply(400, named.code, `Choose another name: ${named.detail}.`)
+    // A student's action updates the board immediately. A block report waits for the next poll.
+    if (message.answer !== undefined || message.name !== undefined || message.follows !== undefined) this.#refresh()
+    return reply(this.#updateSince(message.since))
+  }
+
+  async #handleTeacher(node: HostNode, { teacher, since = 0, do: command }: { teacher: unknown; since?: number; do?: TeacherCommand }): Promise<ClassReply> {
+    if (!this.init.isTeacher(teacher)) return errorReply(403, 'not-teacher', 'This is not the teacher’s link. Use the link that the server printed.')
+    const state = this.#keepOpen(node)
+    if (command !== undefined && !isObject(command)) return errorReply(400, 'malformed', 'The teacher’s command must be a JSON object.')
+    if (command !== undefined) {
+      const failure = await this.#execute(state, command)
+      if (failure !== null) return { status: 409, body: failure }
+      this.#refresh()
+    }
+    return reply(this.#updateSince(since))
+  }
+
+  /** @returns the reason for the failure, or null on success */
+  async #execute(state: ClassState, command: TeacherCommand): Promise<{ code: string; message: string } | null> {
+    if (command.kind === 'next') {
+      this.forget()
+      await this.init.next()
+      return null
+    }
+    if (command.kind === 'restart') {
+      // The teacher's screen may be out of date, and a forced restart of a working room can fork
+      // it.
+      if (this.#isSuspended || this.init.node()!.status().paused === null) return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
+      const result = await this.init.controls()!.submit({ kind: 'reanchor' })
+      return result.ok ? null : { code: result.code, message: result.message }
+    }
+    if (command.kind === 'rules') {
+      const { family, mode, room } = this.init.node()!.status()
+      const { blockIntervalMs = room.blockIntervalMs } = command
+      const isSame = command.family === undefined || command.family === family
+      const parameters = isSame ? (room.families.find(({ name }) => name === family)?.parameters ?? {}) : {}
+      const intent: TransactionIntent = { kind: 'configure', family: command.family ?? family, ...(isSame ? { mode } : {}), blockIntervalMs, parameters }
+      const result = await this.init.controls()!.submit(intent)
+      return result.ok ? null : { code: result.code, message: result.message }
+    }
+    const result = state.execute(command, this.init.now())
+    return result.ok ? null : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
+  }
+
+  #updateSince(since: number): ClassUpdate {
+    const board = this.#board
+    return { now: this.init.now(), board: board !== null && board.serial === since ? null : board, wish: this.#signedCommand() }
+  }
+
+  // ------------------------------------------------------------------ Polling and network commands
+
+  #poll(): void {
+    const node = this.init.node()
+    const state = this.#state
+    const now = this.init.now()
+    if (node === null || state === null) return
+    if (now - this.#taughtAt > CLASS_IDLE_TIMEOUT_MS) {
+      this.forget()
+      return this.end()
+    }
+    state.update(this.#isSuspended ? state.snapshot : roomSnapshotOf(node, this.init.address()), now)
+    this.#refresh()
+  }
+
+  #refresh(): void {
+    const state = this.#state
+    if (state === null) return
+    const now = this.init.now()
+    this.#setSuspended(state.shouldSuspendHost)
+    this.#board = state.refreshBoard(now, this.#board)
+    this.init.file.write({ taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS), class: state.saved })
+    const last = this.#history.at(-1)
+    if (last?.board === this.#board || (last !== undefined && now - last.at < FRAME_MS) || this.#board.woundTo !== null) return
+    this.#history.push({ at: now, board: this.#board })
+    while (now - this.#history[0]!.at > HISTORY_MS) this.#history.shift()
+  }
+
+  #setSuspended(on: boolean): void {
+    if (this.#isSuspended === on) return
+    this.#isSuspended = on
+    this.init.controls()?.rest(on)
+  }
+
+  #signedCommand(): SignedPayload | null {
+    const now = this.init.now()
+    const command = this.#state?.networkCommand(now) ?? null
+    const controls = this.init.controls()
+    if (command === null || controls === null) return (this.#cachedCommand = null)
+    if (this.#cachedCommand === null || now - this.#cachedCommand.at >= SIGN_EVERY_MS || !this.#cachedCommand.message.text.includes(`"serial":${command.serial},`)) {
+      const text = JSON.stringify(command)
+      const { publicKey } = controls.signer
+      this.#cachedCommand = { at: now, message: { text, publicKey: toHex(publicKey), signature: toHex(controls.signer.sign(classMessageHash(command.networkId, text))) } }
+    }
+    return this.#cachedCommand.message
+  }
+}
+
+const reply = (body: unknown): ClassReply => ({ status: 200, body })
+const errorReply = (status: number, code: string, message: string): ClassReply => ({ status, body: { code, message } })
+
+/** Exported for transports that reject an oversized body before they have read all of it. */
+export const BODY_TOO_LARGE = errorReply(413, 'body-too-large', `The request is too large. A class message can have at most ${MAX_MESSAGE_LENGTH} characters.`)
+
+function roomSnapshotOf(node: HostNode, address: string): RoomSnapshot {
+  const { family, finalHeight, networkId, paused, publicKey, quorum, room } = node.status()
+  const { agents, chain } = node.slices()
+  return {
+    networkId,
+    address,
+    family,
+    blockIntervalMs: room.blockIntervalMs,
+    needed: quorum.needed,
+    agents: agents.map(({ name, publicKey, status, validator }) => ({ publicKey, name, votes: validator, isConvicted: status === 'penalised' })),
+    self: publicKey,
+    missing: paused?.missing ?? null,
+    checkpointHeight: Math.max(0, ...chain.blocks.map(block => block.checkpointHeight ?? 0)),
+    ...studentReportOf({ finalHeight }, chain)
+  }
+}
+
+const parseHex = (text: unknown, bytes: number): Uint8Array | null => {
+  const read = typeof text === 'string' ? fromHex(text) : null
+  return read?.length === bytes ? read : null
+}
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value)
+
+function parseJsonObject(text: string): Record<string, unknown> | null {
+  try {
+    const value: unknown = JSON.parse(text)
+    return isObject(value) ? (value as Record<string, unknown>) : null
+  } catch {
+    return null
+  }
+}
+
+function readReport(report: unknown): StudentReport | null {
+  const { blocks, finalHeight } = (report ?? {}) as { blocks?: unknown; finalHeight?: unknown }
+  return Number.isSafeInteger(finalHeight) && Array.isArray(blocks)
+    ? { finalHeight: finalHeight as number, blocks: blocks.slice(-MAX_REPORTED_BLOCKS).filter(isBlock) }
+    : null
+}
+
+function isBlock(block: unknown): block is ClassBlock {
+  const { final, hash, height, maker: proposer } = (block ?? {}) as Record<string, unknown>
+  return Number.isSafeInteger(height) && parseHex(hash, 32) !== null && parseHex(proposer, 32) !== null && typeof final === 'boolean'
+}

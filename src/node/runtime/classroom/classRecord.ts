@@ -1,0 +1,39 @@
+/**
+ * Saves and loads a class (names, removed students, hidden memes and the open question), so that a
+ * host can resume a lesson after a restart.
+ */
+import type { SavedClass } from '../../classroom/classState'
+
+/** The version of the saved format. */
+const VERSION = 1
+
+/** A saved class, with the time of the last request from a teacher or a projector view. */
+export interface ClassRecord {
+  taughtAt: number
+  class: SavedClass
+}
+
+/**
+ * Returns a function that writes records one at a time, skipping unchanged and superseded ones.
+ * Write errors are ignored, because a lesson can continue without being saved.
+ */
+export function createClassRecordWriter(write: (text: string) => Promise<unknown>): (record: ClassRecord) => void {
+  let newest = ''
+  let writing: Promise<unknown> = Promise.resolve()
+  return record => {
+    const text = JSON.stringify({ version: VERSION, ...record })
+    if (text === newest) return
+    newest = text
+    writing = writing.then(() => (text === newest ? write(text) : null)).catch(() => undefined)
+  }
+}
+
+/** Returns null if the text is not valid JSON or has an unsupported version. */
+export function parseClassRecord(text: string): ClassRecord | null {
+  try {
+    const { version, ...record } = JSON.parse(text) as ClassRecord & { version: number }
+    return version === VERSION ? record : null
+  } catch {
+    return null
+  }
+}

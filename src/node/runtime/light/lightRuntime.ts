@@ -1,0 +1,302 @@
+/**
+ * Runs a light node behind the same interface as a full node. Calls for data that a light node
+ * lacks (rounds, blocks and signing records) report that it is unavailable.
+ */
+import { toHex } from '../../../core/encoding/bytes'
+import { decode } from '../../../core/encoding/codec'
+import { createSigner } from '../../../core/crypto/ed25519'
+import { decodeGenesis } from '../../../core/chain/genesis'
+import { StateHeader } from '../../../core/light/schema'
+import type { Checkpoint } from '../../../core/light/stateHeader'
+import { formatProofFile, buildProofFile } from '../../../core/proofs/proofFile'
+import { fail } from '../../../core/result'
+import type { Failure, Result } from '../../../core/result'
+import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
+import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../../../bridge/api'
+import type { BlockDetail, CheckpointTrustView, MiningStatus, NodeSlices, Status } from '../../../bridge/views'
+import { badBlockId } from '../../full/findBlock'
+import { loadChain } from '../../storage/storedChain'
+import type { StoredChain } from '../../storage/storedChain'
+import { LiveNode } from '../liveNode'
+import type { LiveOptions } from '../liveNode'
+import type { Intent, SharedEffect } from '../../full/messages'
+import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../../network/historyConflicts'
+import { EMPTY_BATCH } from '../../ports'
+import type { Verdict } from '../../ports'
+import { blockCheck, witnessRequest } from '../../views/blockCheckView'
+import { EventFeed } from '../../views/eventFeed'
+import { LogBuffer } from '../../views/logBuffer'
+import { socialFeedEntry } from '../../social/socialSentences'
+import { apiFailure } from '../../transactions/rejectionMessages'
+import { parseIntent } from '../../transactions/intents'
+import { formatForkFile } from '../../light/forkFile'
+import { toStoredHeaders } from '../../storage/storedHeaders'
+import { LightCore } from '../../light/lightCore'
+import { LightSocial } from '../../light/lightSocial'
+import { lightAgents, lightChain, lightNameOf, lightStatus } from '../../light/lightViews'
+import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
+import { toSharedCheckpoint } from '../../light/sharedCheckpoint'
+
+/** The interval of the periodic update that keeps ages on screen current. */
+const BEAT_INTERVAL_MS = 1000
+/**
+ * Minimum time between writes of the header chain. Restarting from an older chain costs only one
+ * extra header.
+ */
+const PERSIST_INTERVAL_MS = 10_000
+
+const NO_BLOCKS = {
+  ok: false,
+  code: 'light',
+  message: 'This tab is a light node and does not store blocks. Switch to a full node to inspect blocks, or request a proof of the value you need.'
+} as const
+
+const NO_CHECKPOINT = {
+  ok: false,
+  code: 'light',
+  message: 'This light node started from genesis, so it has no checkpoint to share. Share the plain link, or share a checkpoint from a full node.'
+} as const
+
+type LightRuntimeOptions = LiveOptions & { /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined }
+type OwnInput = Extract<LightInput, { type: 'lookUp' | 'checkBlock' | 'watch' }>
+type OwnEffect = Exclude<LightEffect, SharedEffect>
+
+export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
+  readonly #core: LightCore
+  /** The header chain that has not been written to the store yet. */
+  #unsavedHeaders: readonly StateHeader[] = []
+  #persistAt = 0
+  readonly #startedAt: number
+  #firstHeadMs: number | null
+  #newestHeadMs: number | null = null
+  #social: LightSocial | null = null
+  #isWatched = false
+
+  /**
+   * Opens and starts a light node. Rejects if the store cannot be read (with `StoreError`), if the
+   * genesis is invalid or if the network fails to start.
+   * @param preloaded the store's contents, if the caller has already read them to find the genesis
+   */
+  static async open(options: LightRuntimeOptions, preloaded?: StoredChain): Promise<LightRuntime> {
+    const genesis = decodeGenesis(options.genesis)
+    if (!genesis.ok) throw new Error(`The genesis cannot be used: ${genesis.detail}`)
+    const { checkpoint, clock, identity, store } = options
+    const log = new LogBuffer()
+    const chain = preloaded ?? (await loadChain(store, text => log.add(clock.now(), 'error', 'store', text)))
+    if (chain.stored === null) await store.init(options.genesis)
+    const steps = chain.stateHeaders.flatMap(bytes => {
+      const header = decode(StateHeader, bytes)
+      return header.ok ? [header.value] : []
+    })
+    const signer = createSigner(identity.secretKey, options.fastSign)
+    const core = new LightCore({ genesis: genesis.value, signer, name: identity.name, steps, checkpoint })
+    const node = new LightRuntime(options, core, log)
+    await node.start(`started as a light node at final height ${core.head.height} as ${identity.name}`)
+    return node
+  }
+
+  private constructor(options: LightRuntimeOptions, core: LightCore, log: LogBuffer) {
+    super(options, {
+      handle: (input, now) => core.handle(input, now),
+      publicKey: core.publicKey,
+      context: { networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false },
+      events: new EventFeed(),
+      log,
+      keepsAll: false,
+      beatIntervalMs: BEAT_INTERVAL_MS
+    })
+    this.#core = core
+    this.#startedAt = options.clock.now()
+    this.#firstHeadMs = core.head.height > 0 ? 0 : null
+  }
+
+  /** A light node neither stores blocks nor counts votes, so it ignores gossip. */
+  protected async onGossip(): Promise<Verdict> {
+    return 'ignore'
+  }
+
+  protected perform(effect: OwnEffect, now: number): void {
+    switch (effect.type) {
+      case 'refuse':
+        return this.answers.answer(effect.id, fail('light'))
+      case 'lookedUp':
+      case 'blockChecked':
+        return this.userCalls.answer(effect.id, effect.result)
+      case 'keep':
+        this.#unsavedHeaders = effect.steps
+        if (now >= this.#persistAt) this.#persistHeaders()
+        return
+      case 'event':
+        return this.#onEvent(effect.event, now)
+    }
+  }
+
+  #persistHeaders(): void {
+    if (this.#unsavedHeaders.length === 0) return
+    this.storeWriter.commit({ ...EMPTY_BATCH, stateHeaders: toStoredHeaders(this.#unsavedHeaders) })
+    this.#unsavedHeaders = []
+    this.#persistAt = this.timers.now() + PERSIST_INTERVAL_MS
+  }
+
+  #onEvent(event: LightEvent, now: number): void {
+    switch (event.kind) {
+      case 'head':
+        this.#firstHeadMs ??= now - this.#startedAt
+        return
+      case 'newest':
+        this.#newestHeadMs = now - this.#startedAt
+        // Persist immediately, because the tab may close at any moment.
+        return this.#persistHeaders()
+      case 'checkpoint':
+        return this.notify('sync', `Starting from the link’s trusted checkpoint, block #${event.state.height}.`)
+      case 'fork':
+        return this.notify(
+          'error',
+          `Two certificates for #${event.height} contradict each other, so more than a third of the validators are Byzantine. This tab no longer trusts any peer.`
+        )
+      case 'conflict':
+        return this.notify('warning', event.isAuthority ? CONFLICT_WITH_AUTHORITY : CONFLICT_WITH_PEER)
+      case 'ancestry-unproved':
+        return this.notify(
+          'sync',
+          `Peers have pruned block #${event.height}, so this tab could not check that the newest final block descends from it. It relies on the signatures.`
+        )
+      case 'broken':
+        return this.notify(
+          'error',
+          `Block #${event.height} is final, but re-executing it does not produce its recorded state (${event.code}). More than two thirds of the validators signed it. Save the check and report it to the room.`
+        )
+      case 'included':
+        return this.notify('sync', `Your transaction ${event.id.slice(0, 8)} is final.`)
+      case 'replaced':
+        return this.notify('warning', `Your transaction ${event.id.slice(0, 8)} was replaced by another with the same sequence number.`)
+      case 'refused':
+        return this.notify(
+          'warning',
+          `The room did not accept your transaction ${event.id.slice(0, 8)}. Another agent may have acted first. Check whether you still need it, then send it again.`
+        )
+      case 'social':
+        this.kind.events.add(
+          socialFeedEntry(event.height, event.hash, event.transaction, key => lightNameOf(this.#core, key)),
+          now
+        )
+        return this.publisher.changed()
+      case 'unclear':
+        return this.notify(
+          'warning',
+          `The sequence number of your transaction ${event.id.slice(0, 8)} has been used, but no peer still has the block. Check your balance to see whether this transaction went through.`
+        )
+    }
+  }
+
+  /** Persists the header chain before the node stops. */
+  protected onHalt(): void {
+    this.#persistHeaders()
+  }
+
+  // ----------------------------------------------------------------------------------- public API
+
+  status(): Status {
+    return lightStatus(this.#core, { ...this.environment, role: 'light' }, this.timers.now())
+  }
+
+  slices(): Omit<NodeSlices, 'agent'> {
+    const core = this.#core
+    const peers = this.links.view(this.timers.now(), core.peers, publicKey => {
+      const agent = core.registry?.records.find(record => toHex(record.publicKey) === publicKey)
+      return agent === undefined ? null : lightNameOf(core, agent.publicKey)
+    })
+    const [firstHeadMs, newestHeadMs] = [this.#firstHeadMs, this.#newestHeadMs]
+    return {
+      status: this.status(),
+      chain: lightChain(core),
+      round: null,
+      agents: lightAgents(core, new Set(peers.flatMap(peer => peer.publicKey ?? []))),
+      peers,
+      mining: null,
+      social: this.#isWatched ? (this.#social?.view() ?? null) : null,
+      storage: this.storeWriter.view({ states: 0, hits: 0, misses: 0 }),
+      info: this.info({
+        validation: { checkedHeight: null, checks: 0, mismatch: null },
+        light: { bytesRead: this.requests.bytesRead, firstHeadMs, newestHeadMs, checkpoint: this.#checkpointView() }
+      })
+    }
+  }
+
+  #checkpointView(): CheckpointTrustView | null {
+    const { checkpoint, isBootstrapped, checkpointError } = this.#core.trust
+    if (checkpoint === null) return null
+    return {
+      height: checkpoint.height,
+      hash: toHex(checkpoint.hash),
+      begun: isBootstrapped,
+      trouble: checkpointError === null ? null : { code: checkpointError, message: apiFailure(fail(checkpointError)).message }
+    }
+  }
+
+  /**
+   * A light node stores no blocks, so the only checkpoint it can share is the one it started from.
+   */
+  async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
+    const { checkpoint, isBootstrapped } = this.#core.trust
+    return checkpoint !== null && isBootstrapped ? toSharedCheckpoint(checkpoint.height, checkpoint.hash) : NO_CHECKPOINT
+  }
+
+  async mining(): Promise<MiningStatus> {
+    return Promise.reject(new Error(NO_BLOCKS.message))
+  }
+
+  async block(_heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
+    return NO_BLOCKS
+  }
+
+  async audit(_heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
+    return NO_BLOCKS
+  }
+
+  protected async parse(intent: TransactionIntent): Promise<ApiResult<Intent>> {
+    return parseIntent(intent, { publicKey: this.#core.publicKey, record: this.#core.own?.record ?? null, stateAt: null })
+  }
+
+  protected async explain(failure: Failure): Promise<ApiFailure> {
+    return apiFailure(failure)
+  }
+
+  /** Returns the memes and alliances found in recent blocks. */
+  async social(): Promise<{ gallery: LightSocial }> {
+    return { gallery: (this.#social ??= new LightSocial(this.#core)) }
+  }
+
+  /**
+   * Turns the fetching of recent blocks on or off. They are needed only while the UI shows social
+   * activity.
+   */
+  async watchSocial(on: boolean): Promise<void> {
+    this.#isWatched = on
+    if (on) await this.social()
+    this.input({ type: 'watch', on })
+  }
+
+  /**
+   * Requests a value and its proof from peers, verifies the proof and returns it as a proof file.
+   */
+  async prove(subject: string): Promise<ApiResult<string>> {
+    const { trust, genesis } = this.#core
+    if (subject === 'fork' && trust.fork !== null) return { ok: true, value: formatForkFile(genesis, trust.fork) }
+    const found = await this.userCalls.ask<Result<LookupResult>>(id => this.input({ type: 'lookUp', id, subject }))
+    return found.ok ? { ok: true, value: formatProofFile(buildProofFile(genesis, trust.checkpoint, found.value.steps, found.value.proof)) } : apiFailure(found)
+  }
+
+  /** Requests a block and its witness from peers and re-executes the block. */
+  async checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
+    const block = witnessRequest(heightOrHash)
+    if (block === null) return badBlockId
+    const checked = await this.userCalls.ask<Result<CheckedBlock>>(id => this.input({ type: 'checkBlock', id, block }))
+    return checked.ok ? { ok: true, value: blockCheck(checked.value) } : apiFailure(checked)
+  }
+
+  /** Does nothing, because a light node stores only state headers. */
+  async prune(): Promise<number> {
+    return 0
+  }
+}

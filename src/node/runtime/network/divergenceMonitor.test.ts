@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest'
+import { VerificationCache } from '../../../core/crypto/verificationCache'
+import { createSyncVerifier } from '../../../core/crypto/verifier'
+import { encode } from '../../../core/encoding/codec'
+import { UpgradePayload } from '../../../core/schema'
+import { signTransaction } from '../../../core/crypto/signing'
+import { applyTransaction, TX_UPGRADE } from '../../../core/transactions/dispatcher'
+import { RULES_VERSION } from '../../../core/state/version'
+import { addBlock, createNetwork, makeBlock, signerAt } from '../../../core/testing/network'
+import { decodeMessage } from '../../../core/encoding/wire'
+import { createNodeFastVerifier } from '../../../platform/crypto/nodeFast'
+import type { NodeCore } from '../../full/nodeCore'
+import { TestCluster } from '../../testing/testCluster'
+import { DivergenceMonitor } from './divergenceMonitor'
+
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
+const SHORT_MS = 9000
+const LONG_MS = 21_000
+
+/**
+ * Runs a network whose second member is the authority.
+ * @param diverges true to submit an extra transaction after three seconds, so that all later blocks
+ *   differ
+ */
+function room(ms: number, diverges = false): TestCluster {
+  const cluster = new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: 2,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(1).publicKey }
+  })
+  cluster.run(3000)
+  if (diverges) cluster.submit(0, { kind: 'heartbeat' })
+  cluster.run(ms - 3000)
+  return cluster
+}
+
+/** Returns what node 0 of one room detects when its authority answers from another room. */
+async function findings(local: TestCluster, remote: TestCluster): Promise<string[]> {
+  const { found, whereabouts: monitor } = await compare(local, remote, 0)
+  expect(monitor.parted).toBe(found[0] ?? null)
+  return found
+}
+
+/** Lets a node of one room compare chains with its peer, which answers from another room. */
+async function compare(local: TestCluster, remote: TestCluster, node: number) {
+  const found: string[] = []
+  const { final } = remote.cores[1]!.tree
+  const answer = (bytes: Uint8Array) => {
+    const asked = decodeMessage(bytes, ['helloRequest', 'rangeRequest'])
+    if (!asked.ok) throw new Error(asked.code)
+    const { kind, value } = asked.value
+    if (kind === 'helloRequest') return { ok: true, value: { kind: 'helloReply', value: { ...value, finalHeight: final.height, finalHash: final.hashBytes } } }
+    return decodeMessage(remote.range(1, value.from, value.count), ['rangeReply'])
+  }
+  const store = { range: async () => [], certificate: async () => null }
+  const monitor = new DivergenceMonitor(
+    local.cores[node]!,
+    store,
+    async (_to, _name, bytes) => answer(bytes) as never,
+    parted => found.push(parted)
+  )
+  monitor.follow(0)
+  await new Promise(resolve => setTimeout(resolve))
+  return { found, whereabouts: monitor }
+}
+
+describe('DivergenceMonitor on the authority', () => {
+  it.each([
+    ['is behind on the same chain', 6000, false, 0],
+    ['is ahead on the same chain', LONG_MS, false, 0],
+    ['is behind on a conflicting chain', 7000, true, 1],
+    ['is ahead on a conflicting chain', LONG_MS, true, 1]
+  ])('reports only real conflicts when a peer %s', async (_where, ms, diverges, conflictingPeers) => {
+    const { found, whereabouts: monitor } = await compare(room(SHORT_MS), room(ms, diverges), 1)
+    for (const now of [5000, 10_000]) monitor.follow(now)
+    expect(monitor).toMatchObject({ parted: null, conflictingPeers })
+    expect(found).toEqual(diverges ? ['peer'] : [])
+  })
+})
+
+describe('DivergenceMonitor on an ordinary node', () => {
+  it.each([
+    ['at the same height on the same chain', SHORT_MS, false, []],
+    ['behind on the same chain', 6000, false, []],
+    ['ahead on the same chain', LONG_MS, false, []],
+    ['behind on a conflicting chain', 7000, true, ['chain']],
+    ['ahead on a conflicting chain', LONG_MS, true, ['chain']]
+  ])('reports only real divergence when the authority is %s', async (_where, ms, diverges, found) => expect(await findings(room(SHORT_MS), room(ms, diverges))).toEqual(found))
+})
+
+it('reports that this version is outdated as soon as a block upgrades the room to unknown rules', () => {
+  const network = createNetwork(1, { schemaVersion: RULES_VERSION, authority: signerAt(0).publicKey })
+  const { networkId, rules, signers, tree } = network
+  const payload = encode(UpgradePayload, { version: RULES_VERSION + 1 })
+  const upgrade = signTransaction(networkId, { kind: TX_UPGRADE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload }, signers[0]!)
+  const found: string[] = []
+  const core = { tree, genesis: network.genesis, publicKey: signerAt(5).publicKey, peers: { linkTo: () => null, all: () => [] } } as unknown as NodeCore
+  const monitor = new DivergenceMonitor(
+    core,
+    { range: async () => [], certificate: async () => null },
+    async () => ({ ok: false }),
+    parted => found.push(parted)
+  )
+  monitor.follow(0)
+  expect(found).toEqual([])
+  // Build the block as a newer version that supports those rules would.
+  const newer = { check: () => null, apply: applyTransaction }
+  const block = addBlock(tree, makeBlock({ ...network, rules: { ...rules, transactions: newer } }, tree.final, { transactions: [upgrade] }))
+  expect(tree.stateOf(block)).toBeNull()
+  monitor.follow(1)
+  monitor.follow(2)
+  expect(found).toEqual(['rules'])
+})

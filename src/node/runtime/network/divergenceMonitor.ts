@@ -1,0 +1,159 @@
+/**
+ * Detects that the room has continued without this node, so that the user can be warned. No
+ * consensus rule depends on the result.
+ *
+ * The monitor compares this node's final chain with those of the room's authority and other peers.
+ * A node that was partitioned, or that starts from an old database, may have finalised blocks that
+ * conflict with the authority's recovery checkpoint (see "Without a quorum" in docs/PROTOCOL.md).
+ * The monitor also detects that the room has adopted rules that this version does not support.
+ */
+import { toHex } from '../../../core/encoding/bytes'
+import { MAX_RANGE_BLOCKS } from '../../../core/limits'
+import { ROLE_FULL } from '../../../core/schema'
+import { blockHash } from '../../../core/crypto/signing'
+import { isAuthority } from '../../../core/transactions/rule'
+import { RULES_VERSION } from '../../../core/state/version'
+import { encodeMessage, PROTOCOL_MAJOR } from '../../../core/encoding/wire'
+import type { Message } from '../../../core/encoding/wire'
+import type { Status } from '../../../bridge/views'
+import type { RequestName } from '../../full/messages'
+import type { NodeCore } from '../../full/nodeCore'
+import type { NodeStore, PeerId } from '../../ports'
+import { historiesCanConflict } from '../../network/historyConflicts'
+import { finalBlockAt } from './serveRange'
+
+/** The interval between comparisons with the authority's chain while it stays connected. */
+const AUTHORITY_CHECK_MS = 15_000
+/** The interval between comparisons with other peers, which are checked in turn. */
+const SURVEY_MS = 3000
+/** The minimum time before the same peer is compared again. */
+const RESURVEY_MS = 30_000
+
+type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
+
+export class DivergenceMonitor {
+  parted: Status['parted'] = null
+  /** The authority's peer id at the last check. */
+  #authorityPeer: PeerId | null = null
+  #nextAuthorityCheckAt = 0
+  /** The result of the last comparison with each connected peer. */
+  #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
+  #surveyAt = 0
+  /**
+   * Whether a peer conflict has been reported and conflicting peers have been connected ever since.
+   */
+  #isReported = false
+
+  constructor(
+    readonly core: NodeCore,
+    readonly store: Pick<NodeStore, 'range' | 'certificate'>,
+    readonly ask: Ask,
+    /**
+     * Called once when `parted` is set, and with 'peer' when the first conflicting peer appears.
+     */
+    readonly onFound: (found: 'chain' | 'rules' | 'peer') => void
+  ) {}
+
+  /** The number of connected peers whose final history conflicts with this node's. */
+  get conflictingPeers(): number {
+    return this.core.peers.all().filter(({ peer, conflicts }) => conflicts || this.#surveyed.get(peer)?.conflicts === true).length
+  }
+
+  /** Runs any comparisons that are due. It is cheap enough to call frequently. */
+  follow(now: number): void {
+    const { core } = this
+    if (this.parted !== null) return
+    if (hasNewerRules(core)) return this.#report('rules')
+    const { authority } = core.genesis
+    const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
+    if (peer !== null && core.peers.conflictsWith(peer)) return this.#report('chain')
+    if (historiesCanConflict(core.genesis)) this.#survey(now, peer)
+    if (peer === null || (peer === this.#authorityPeer && now < this.#nextAuthorityCheckAt)) {
+      if (peer === null) this.#authorityPeer = null
+      return
+    }
+    this.#authorityPeer = peer
+    this.#nextAuthorityCheckAt = now + AUTHORITY_CHECK_MS
+    void this.#checkAuthority(peer)
+  }
+
+  /**
+   * Compares chains with the full peer that was checked least recently, excluding the authority.
+   */
+  #survey(now: number, authority: PeerId | null): void {
+    if (now < this.#surveyAt) return
+    this.#surveyAt = now + SURVEY_MS
+    const hasConflict = this.conflictingPeers > 0
+    if (hasConflict && !this.#isReported) this.onFound('peer')
+    this.#isReported = hasConflict
+    const peers = this.core.peers.all().filter(({ peer, light, publicKey }) => !light && publicKey !== null && peer !== authority)
+    this.#surveyed = new Map(peers.map(({ peer }) => [peer, this.#surveyed.get(peer) ?? { at: now - RESURVEY_MS, conflicts: false }]))
+    const [next] = [...this.#surveyed].filter(([, { at }]) => at <= now - RESURVEY_MS).sort(([, a], [, b]) => a.at - b.at)
+    if (next === undefined) return
+    const [peer, last] = next
+    last.at = now
+    this.#contradicts(peer).then(
+      conflicts => void (last.conflicts = conflicts),
+      () => undefined
+    )
+  }
+
+  /**
+   * Reports divergence immediately, because the authority's recovery checkpoint names a block that
+   * this node cannot finalise.
+   */
+  noteCheckpointRejected(): void {
+    if (this.parted === null) this.#report('chain')
+  }
+
+  async #checkAuthority(peer: PeerId): Promise<void> {
+    if ((await this.#contradicts(peer).catch(() => false)) && this.parted === null) this.#report('chain')
+  }
+
+  #report(parted: 'chain' | 'rules'): void {
+    this.parted = parted
+    this.onFound(parted)
+  }
+
+  /**
+   * Returns whether a peer has finalised a different block at a height that is also final on this
+   * node.
+   */
+  async #contradicts(peer: PeerId): Promise<boolean> {
+    const { networkId, publicKey, tree } = this.core
+    const { height, hash, hashBytes } = tree.final
+    const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height, finalHeight: height, finalHash: hashBytes }
+    const reply = await this.ask(peer, 'helloRequest', encodeMessage('helloRequest', hello))
+    if (!reply.ok || reply.value.kind !== 'helloReply' || reply.value.value.finalHeight === 0) return false
+    const theirHello = reply.value.value
+    if (theirHello.finalHeight <= height) {
+      const own = theirHello.finalHeight === height ? hash : await this.#finalAt(theirHello.finalHeight)
+      return own !== null && own !== toHex(theirHello.finalHash)
+    }
+    // Request the single block first, which works if it has its own certificate. Otherwise request
+    // a range that reaches the next certificate.
+    for (const count of [1, MAX_RANGE_BLOCKS]) {
+      const range = await this.ask(peer, 'rangeRequest', encodeMessage('rangeRequest', { from: height, count }))
+      const first = range.ok && range.value.kind === 'rangeReply' ? range.value.value.blocks[0] : undefined
+      if (first !== undefined) return first.header.height === height && toHex(blockHash(networkId, first.header)) !== hash
+    }
+    return false
+  }
+
+  async #finalAt(height: number): Promise<string | null> {
+    const record = this.core.tree.final.state!.blockRecord(height)
+    if (record !== null) return toHex(record.hash)
+    const block = await finalBlockAt(this.store, height)
+    return block === null ? null : toHex(blockHash(this.core.networkId, block.header))
+  }
+}
+
+/**
+ * Returns whether the room has adopted newer rules. The authority upgrades the rules in a block,
+ * and every later state records the new version.
+ */
+function hasNewerRules({ tree }: NodeCore): boolean {
+  const { final } = tree
+  if (final.state!.rulesVersion > RULES_VERSION) return true
+  return [1, 2].some(above => tree.at(final.height + above).some(({ invalid }) => invalid?.code === 'transaction-newer-rules'))
+}

@@ -1,0 +1,500 @@
+/**
+ * The runtime of a full node. It extends `LiveNode` with chain storage, vote persistence, serving
+ * peers, the user's agent and block queries.
+ */
+import { fromHex, toHex } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
+import { Block } from '../../core/schema'
+import type { Failure, Result } from '../../core/result'
+import type { BlockAudit, BlockCheck } from '../../bridge/audit'
+import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../../bridge/api'
+import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../../bridge/views'
+import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
+import type { SpaceView, SpaceCommand } from '../../bridge/space'
+import { BlockQueries } from './blocks/blockQueries'
+import type { StoredChain } from '../storage/storedChain'
+import { openCore } from '../storage/openCore'
+import type { CoreOptions, Opening } from '../storage/openCore'
+import { StateAuditor } from '../storage/stateAuditor'
+import { ProofQueries } from './light/proofQueries'
+import { sharedCheckpoint } from '../light/sharedCheckpoint'
+import { witnessReply } from '../light/witnessService'
+import { submitSignedTransaction } from './submitSignedTransaction'
+import { LiveNode } from './liveNode'
+import type { LiveOptions } from './liveNode'
+import type { CoreEvent, Effect, Input, Intent, SharedEffect } from '../full/messages'
+import type { NodeCore } from '../full/nodeCore'
+import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../network/historyConflicts'
+import { isRejection } from '../network/ingress'
+import { submitPendingQuestion } from '../network/peerQuestion'
+import { serveRange } from './network/serveRange'
+import { DivergenceMonitor } from './network/divergenceMonitor'
+import { Miner, emptySpaceView } from './plots/miner'
+import type { PlotThread } from './plots/plotService'
+import type { PeerId, ScriptRunner, StoredChunk, Topic, Verdict } from '../ports'
+import { SocialQueries } from './social/socialQueries'
+import { OwnAgent } from './production/ownAgent'
+import { listing } from './views/listing'
+import { LogBuffer } from '../views/logBuffer'
+import { miningView } from '../views/miningView'
+import { miningLogLine, Narrator } from '../views/narrator'
+import { agentsView, chainView, nameOf, roundView, statusView } from '../views/nodeViews'
+import { apiFailure } from '../transactions/rejectionMessages'
+import { readOwnHistory, resubmit } from './resubmission'
+import { requesterOf, parseIntent } from '../transactions/intents'
+
+/** How long a leaving node waits for a peer to acknowledge its leave transaction. */
+const GOODBYE_TIMEOUT_MS = 2000
+const DIVERGENCE_WARNINGS = {
+  chain: CONFLICT_WITH_AUTHORITY,
+  peer: CONFLICT_WITH_PEER,
+  rules: 'The room has switched to rules that this version does not support. Reload the page or start a newer version.'
+}
+const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no storage for plots. It only holds one small plot in memory.' }
+/** How often the node audits a part of its state and measures event loop delay. */
+const BEAT_INTERVAL_MS = 500
+
+/**
+ * A running plot thread. `end` terminates it, and `cores` is the number of processor cores on this
+ * machine.
+ */
+export interface OpenedPlots {
+  cores: number
+  /** The size of the largest plot that this platform's storage supports. */
+  maxPlotBytes: number
+  thread: PlotThread
+  end(): void
+}
+
+export interface RuntimeOptions extends LiveOptions, CoreOptions {
+  /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
+  openScripts?: () => Promise<ScriptRunner>
+  /**
+   * Starts the plot thread. If omitted, plots stay small and are held in the node's own memory.
+   * @param onlyIfStored if true, returns null unless this agent already has stored plots
+   */
+  openPlots?: (onlyIfStored: boolean) => Promise<OpenedPlots | null>
+  /**
+   * A hook for recording a run. It first receives the start-up data, then each input with its
+   * effects. It must not block the node.
+   */
+  onInput?: (input: Input | Opening, now: number, effects: readonly Effect[]) => void
+}
+
+type OwnInput = Exclude<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
+type OwnEffect = Exclude<Effect, SharedEffect>
+
+export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
+  /** The agent that the user configures and runs on this node. */
+  readonly agent: OwnAgent
+  readonly #core: NodeCore
+  readonly #role: RuntimeOptions['role']
+  readonly #narrator: Narrator
+  /** Periodically recomputes the state root to detect corruption, one slice per beat. */
+  readonly #auditor: StateAuditor
+  /** Detects when this node's chain or rules have diverged from the room's. */
+  readonly #whereabouts: DivergenceMonitor
+  #social: SocialQueries | null = null
+  #proofs: ProofQueries | null = null
+  #minerOpening: Promise<Miner | null> | null = null
+  /** The miner once it has opened. It is notified after every input. */
+  #activeMiner: Miner | null = null
+  #stopPlotThread: (() => void) | null = null
+  readonly #openPlots: RuntimeOptions['openPlots']
+  #blocks: BlockQueries | null = null
+  /** Whether a subscriber is watching the `SocialView`. */
+  #socialWatched = false
+
+  /**
+   * Opens the node and starts its network. Rejects if `openCore` fails or the network cannot start.
+   */
+  static async open(options: RuntimeOptions, read?: StoredChain): Promise<NodeRuntime> {
+    const log = new LogBuffer()
+    const now = options.clock.now()
+    const { core, opening } = await openCore(options, now, text => log.add(now, 'error', 'store', text), read)
+    options.onInput?.(opening, now, [])
+    const node = new NodeRuntime(options, core, log)
+    await node.start(`started at final height ${core.tree.final.height} as ${opening.name}`)
+    return node
+  }
+
+  private constructor(options: RuntimeOptions, core: NodeCore, log: LogBuffer) {
+    const narrator = new Narrator('owner')
+    super(options, {
+      handle: (input, now) => {
+        const effects = core.handle(input, now)
+        options.onInput?.(input, now, effects)
+        return effects
+      },
+      publicKey: core.publicKey,
+      context: {
+        networkId: core.networkId,
+        finalHeight: () => core.tree.final.height,
+        setAt: height => core.rounds.setAt(height),
+        isAgent: publicKey => core.agent(publicKey) !== null
+      },
+      events: narrator,
+      log,
+      keepsAll: options.role === 'archive',
+      beatIntervalMs: BEAT_INTERVAL_MS
+    })
+    this.#core = core
+    this.#role = options.role
+    this.#openPlots = options.openPlots
+    this.#narrator = narrator
+    const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
+    this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted => this.notify('warning', DIVERGENCE_WARNINGS[parted]))
+    this.#auditor = new StateAuditor(
+      () => this.timers.now(),
+      text => {
+        this.incrementCounter('stateMismatches')
+        this.notify('error', text)
+      }
+    )
+    this.agent = new OwnAgent({
+      core,
+      now: () => this.timers.now(),
+      peers: () => this.links.size,
+      input: input => void this.input(input),
+      submit: intent => this.submit(intent),
+      log: text => this.writeLog('info', 'agent', text),
+      openScripts: options.openScripts ?? null
+    })
+  }
+
+  // --------------------------------------------------------------------------- inputs and effects
+
+  protected override input(input: Parameters<LiveNode<OwnInput, OwnEffect>['input']>[0]): Effect[] {
+    const effects = super.input(input)
+    this.agent.follow()
+    this.#activeMiner?.tick()
+    return effects
+  }
+
+  /**
+   * Ticks and presence messages, the only traffic between blocks, are routine unless they produce
+   * an event.
+   */
+  protected override isRoutine(input: Input, effects: readonly Effect[]): boolean {
+    const isUpkeep = input.type === 'tick' || (input.type === 'gossip' && input.message.kind === 'presence')
+    return isUpkeep && !effects.some(({ type }) => type === 'event')
+  }
+
+  protected async onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict> {
+    const message = await this.inbound.gossip(from, topic, bytes)
+    if (isRejection(message)) return message.verdict
+    const verdict = this.input({ type: 'gossip', from, message }).find(effect => effect.type === 'verdict')
+    if (message.kind === 'vote') this.#showMessage(from, message.kind, message.value.height)
+    else if (message.kind === 'announce') this.#showMessage(from, message.kind, message.value.header.height)
+    return this.inbound.count(verdict?.verdict ?? 'ignore', verdict?.code ?? 'stopped')
+  }
+
+  #showMessage(peer: PeerId, kind: 'vote' | 'announce', height: number): void {
+    const from = this.#core.peers.all().find(note => note.peer === peer)?.publicKey
+    const now = this.timers.now()
+    if (from != null) this.publisher.addPulse({ from, to: toHex(this.#core.publicKey), kind, height, sentAt: now, arriveAt: now + 300, lost: false })
+  }
+
+  /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
+  #audit(): void {
+    if (this.#core.tree.final.height === 0) return
+    if (this.#minerOpening === null) void this.#openMiner(true).catch(() => undefined)
+    this.#auditor.step(this.#core.tree.final)
+    this.#whereabouts.follow(this.timers.now())
+  }
+
+  protected perform(effect: OwnEffect, now: number): void {
+    const { store } = this.options
+    switch (effect.type) {
+      case 'serveRange':
+        return this.answers.answerWith(effect.id, serveRange(store, effect.from, effect.count))
+      case 'serveWitness':
+        return this.answers.answerWith(
+          effect.id,
+          Promise.resolve().then(() => witnessReply(this.#core, effect.asked, effect.packed))
+        )
+      case 'serveProof':
+        return this.answers.answerWith(effect.id, this.#proofQueries().answer(effect.subject))
+      case 'store':
+        return void this.#store(effect)
+      case 'commit':
+        return this.storeWriter.commit(effect.batch)
+      case 'findChunks':
+        return void this.#findChunks(effect.roots)
+      case 'keepChunks':
+        return void this.#keepChunks(effect.chunks)
+      case 'event':
+        return this.#onEvent(effect.event, now)
+      case 'verdict':
+        return
+    }
+  }
+
+  #onEvent(event: CoreEvent, now: number): void {
+    const name = { final: 'blocksFinal', proposed: 'blocksProposed' }[event.kind as string]
+    this.incrementCounter(name ?? event.kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()))
+    const narration = this.#narrator.narrate(this.#core, event, now)
+    if (event.kind === 'anchor-refused') this.#whereabouts.noteCheckpointRejected()
+    const mining = miningLogLine(event)
+    if (mining !== null) return this.writeLog('info', 'mining', mining)
+    const level = event.kind === 'abstained' || event.kind === 'refused-block' || event.kind === 'evidence' ? 'warn' : 'info'
+    if (narration !== null) this.writeLog(level, 'consensus', narration)
+  }
+
+  /**
+   * Persists a vote record before its signature is sent (R6). The core abstains unless the store
+   * confirms the write.
+   */
+  async #store({ row, blocks }: Extract<Effect, { type: 'store' }>): Promise<void> {
+    const outcome = await this.storeWriter.castVote(row, blocks)
+    if (outcome?.ok === true) this.incrementCounter(row.kind === 'propose' ? 'proposalsStored' : 'votesCast')
+    this.input({ type: 'stored', row, outcome })
+  }
+
+  async #findChunks(roots: readonly string[]): Promise<void> {
+    for await (const chunks of this.storeWriter.findChunks(roots)) this.input({ type: 'chunks', chunks, last: false })
+    this.input({ type: 'chunks', chunks: [], last: true })
+  }
+
+  /**
+   * A failed write does not stop state sync. The chunks are simply downloaded again after a reload.
+   */
+  async #keepChunks(chunks: StoredChunk[]): Promise<void> {
+    if (await this.storeWriter.keepChunks(chunks)) this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
+  }
+
+  protected override beat(): void {
+    this.#audit()
+    super.beat()
+  }
+
+  protected onHalt(): void {
+    this.agent.stop()
+    this.#stopPlotThread?.()
+  }
+
+  // -------------------------------------------------------------------------------------- user API
+
+  status(): Status {
+    const status = statusView(this.#core, { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy }, this.timers.now())
+    const { parted, conflictingPeers } = this.#whereabouts
+    return { ...status, parted, conflictingPeers }
+  }
+
+  mining(): MiningStatus {
+    return miningView(this.#core, this.#roomNow)
+  }
+
+  /** The current room time, which is the clock that the core uses for last-seen times. */
+  get #roomNow(): number {
+    return this.#core.roomTime(this.timers.now())
+  }
+
+  slices(): NodeSlices {
+    const core = this.#core
+    const now = this.#roomNow
+    const { states } = core.tree
+    const peers = this.links.view(this.timers.now(), core.peers, publicKey => {
+      const key = fromHex(publicKey)!
+      return core.agent(key) === null ? null : nameOf(core, key)
+    })
+    const since = core.presentSince(now)
+    // A newly connected peer counts as online before its first message arrives.
+    const online = new Set(peers.filter(peer => !peer.cut && now - 1000 * peer.sinceS >= since).flatMap(peer => peer.publicKey ?? []))
+    // Light nodes send no votes or presence messages, so they count as online while they are
+    // connected.
+    for (const { light, publicKey } of core.peers.all()) if (light && publicKey !== null) online.add(publicKey)
+    for (const agent of core.head().state?.agents() ?? []) {
+      const key = toHex(agent.publicKey)
+      if (core.isPresent(key, since)) online.add(key)
+    }
+    return {
+      status: this.status(),
+      chain: chainView(core),
+      round: roundView(core),
+      agents: agentsView(core, online),
+      peers,
+      storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
+      info: this.info({ validation: this.#auditor.view(), light: null }),
+      mining: this.mining(),
+      social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
+      agent: this.agent.view()
+    }
+  }
+
+  /** @param onlyIfStored if true, opens the miner only if this agent already has stored plots */
+  async #openMiner(onlyIfStored: boolean): Promise<Miner | null> {
+    // Wait for the previous attempt, because a plot folder must not be opened twice.
+    const before = this.#minerOpening
+    this.#minerOpening = (async () => (await before?.catch(() => null)) ?? this.#startMiner(onlyIfStored))()
+    return (this.#activeMiner = await this.#minerOpening)
+  }
+
+  async #startMiner(onlyIfStored: boolean): Promise<Miner | null> {
+    const opened = (await this.#openPlots?.(onlyIfStored)) ?? null
+    if (opened === null) return null
+    const miner = new Miner(
+      {
+        core: this.#core,
+        now: () => this.#roomNow,
+        submit: intent => this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent })),
+        found: (challenge, answer) => void this.input({ type: 'proved', challenge, answer }),
+        count: what => this.incrementCounter({ challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]),
+        log: text => this.writeLog('info', 'mining', text)
+      },
+      opened.thread,
+      opened.cores,
+      opened.maxPlotBytes
+    )
+    this.#stopPlotThread = () => opened.end()
+    await miner.open()
+    return miner
+  }
+
+  /**
+   * Runs a command on this agent's plots and returns their state.
+   * @param command null to only read the state
+   */
+  space(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
+    return this.runUserCall(async () => {
+      // A read must not create the plot folder.
+      const miner = await this.#openMiner(command === null)
+      if (miner !== null) return miner.runCommand(command)
+      return command === null ? { ok: true, value: emptySpaceView(this.#core) } : NO_PLOTS
+    })
+  }
+
+  #blockQueries(): BlockQueries {
+    return (this.#blocks ??= new BlockQueries(this.#core, this.options.store, question => this.requests.askPeers(this.#core.peers, question)))
+  }
+
+  #proofQueries(): ProofQueries {
+    return (this.#proofs ??= new ProofQueries(this.#core, this.options.store, {
+      peers: () => this.links.transports().map(({ peerId }) => peerId),
+      ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
+    }))
+  }
+
+  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
+    return this.runUserCall(async () => this.#blockQueries().block(heightOrHash))
+  }
+
+  audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
+    return this.runUserCall(async () => this.#blockQueries().audit(heightOrHash))
+  }
+
+  /** Verifies a block from its witness, as a light node would. */
+  async checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
+    const made = await this.witness(heightOrHash)
+    return made.ok ? { ok: true, value: made.value.check } : made
+  }
+
+  witness(heightOrHash: number | string): Promise<ApiResult<{ check: BlockCheck; bytes: Uint8Array }>> {
+    return this.runUserCall(async () => this.#blockQueries().witness(heightOrHash))
+  }
+
+  /**
+   * Builds a proof file that links a value to validator signatures.
+   * @param subject the value to prove, as the text form of a `Subject`
+   * @param askPeers whether to ask peers for data that this node has pruned
+   */
+  prove(subject: string, askPeers = true): Promise<ApiResult<string>> {
+    return this.runUserCall(async () => this.#proofQueries().file(subject, askPeers))
+  }
+
+  async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
+    return sharedCheckpoint(this.#core)
+  }
+
+  /** Returns the query service for memes and alliances. */
+  async social(): Promise<SocialQueries> {
+    return (this.#social ??= new SocialQueries(this.#core, this.options.store, async height => this.#blockQueries().fetchOld(height)))
+  }
+
+  /**
+   * Returns one page of the named list.
+   * @param after the `next` cursor of the previous page, or null for the first page
+   */
+  list(name: ListName, after: string | null): Promise<ApiResult<ListPage>> {
+    return this.runUserCall(async () => listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
+  }
+
+  /**
+   * Adds a transaction that was signed elsewhere to the mempool and gossips it.
+   * @param bytes an encoded `Transaction`
+   */
+  handIn(bytes: Uint8Array): Promise<ApiResult<{ id: string }>> {
+    return this.runUserCall(async () =>
+      submitSignedTransaction(
+        bytes,
+        this.inbound,
+        input => this.input(input),
+        message => this.publish('tx', message)
+      )
+    )
+  }
+
+  ownHistory(): Promise<ApiResult<DiscardedHistory>> {
+    return this.runUserCall(async () => ({ ok: true, value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) }) }))
+  }
+
+  resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>> {
+    return this.runUserCall(() =>
+      resubmit(
+        {
+          core: this.#core,
+          block: async (hash, height) => (await this.#storedBlock(hash)) ?? (await this.#blockQueries().fetchOld(height))?.block ?? null,
+          submit: intent => this.submit(intent),
+          now: () => this.timers.now(),
+          sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))
+        },
+        discarded
+      )
+    )
+  }
+
+  async #storedBlock(hash: string): Promise<Block | null> {
+    const stored = await this.options.store.block(hash)
+    const block = stored === null ? null : decode(Block, stored.bytes)
+    return block?.ok === true ? block.value : null
+  }
+
+  /** Turns the `social` slice on or off. It is computed only while a subscriber is watching it. */
+  async watchSocial(on: boolean): Promise<void> {
+    this.#socialWatched = on
+    if (!on) return
+    await this.social()
+    this.publisher.changed()
+  }
+
+  /**
+   * @param intent unvalidated input, which may be malformed or missing when it comes from the
+   *   console
+   */
+  protected async parse(intent: TransactionIntent | undefined): Promise<ApiResult<Intent>> {
+    return parseIntent(intent, requesterOf(this.#core))
+  }
+
+  protected async explain(failure: Failure): Promise<ApiFailure> {
+    return apiFailure(failure)
+  }
+
+  override async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
+    const result = await super.submit(intent)
+    // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
+    if (result.ok && intent.kind === 'leave') {
+      const acknowledged = this.requests.askPeers(this.#core.peers, submitPendingQuestion(this.#core))
+      const timeUp = new Promise(resolve => this.timers.after(GOODBYE_TIMEOUT_MS, () => resolve(null)))
+      await Promise.race([acknowledged, timeUp]).catch(() => null)
+    }
+    return result
+  }
+
+  /**
+   * Deletes all blocks below the newest snapshot. Rejects with a StoreError if the store fails.
+   * @returns the number of deleted blocks
+   */
+  prune(): Promise<number> {
+    return this.storeWriter.prune()
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Loads memes for display. Records come from the state, and contents come from the blocks that
+ * published them, which may be in memory, in storage or on a peer.
+ */
+import type { Failure as ApiFailure, Result as ApiResult } from '../../../bridge/api'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../../bridge/memes'
+import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
+import { decode } from '../../../core/encoding/codec'
+import { GenerationMap } from '../../../core/generationMap'
+import { Block } from '../../../core/schema'
+import type { MemeRecord, Transaction } from '../../../core/schema'
+import { memeAt, memePosition } from '../../../core/state/memes'
+import type { NodeCore } from '../../full/nodeCore'
+import type { NodeStore } from '../../ports'
+import { findInTree } from '../../full/findBlock'
+import type { FoundBlock } from '../../full/findBlock'
+import { contentView, payloadOfDraft } from '../../social/memeContent'
+import { inspectMeme, memesBelow, memeView, findMemePayload, latestState } from '../../social/memeView'
+import type { PublishedMeme } from '../../social/memeView'
+
+/** The number of meme contents cached: about ten pages, or a few hundred kilobytes. */
+const CONTENT_CACHE_SIZE = 256
+/**
+ * The number of blocks read concurrently. A peer serves sixteen of this node's requests at a time,
+ * and the node needs some of those for other work.
+ */
+const MAX_CONCURRENT_READS = 8
+/**
+ * The number of final blocks to wait before querying peers again after none of them had a block. An
+ * open gallery reloads the same page after every new meme.
+ */
+const RETRY_AFTER_BLOCKS = 30
+const UNAVAILABLE_CONTENT: PublishedMeme = { content: null, caption: '' }
+
+const UNKNOWN_MEME: ApiFailure = { ok: false, code: 'unknown-meme', message: 'This node does not know that meme. It may be on another chain, or too old to still be stored.' }
+
+/**
+ * Fetches a final block that this node does not store. Resolves to null if no peer has it either.
+ */
+export type FetchOldBlock = (height: number) => Promise<FoundBlock | null>
+
+export class Gallery {
+  readonly #contents = new GenerationMap<string, PublishedMeme>(CONTENT_CACHE_SIZE)
+  #retryAtHeight = 0
+
+  constructor(
+    readonly core: NodeCore,
+    readonly store: Pick<NodeStore, 'range'>,
+    readonly fetchOld: FetchOldBlock
+  ) {}
+
+  inspect(draft: MemeDraft): ApiResult<MemeInspection> {
+    const payload = payloadOfDraft(draft)
+    if (!payload.ok) return { ok: false, code: payload.code, message: `Not possible: ${payload.detail}.` }
+    return { ok: true, value: inspectMeme(this.core, payload.value) }
+  }
+
+  async page(before: number | null): Promise<ApiResult<MemePage>> {
+    const { records, total, next } = memesBelow(latestState(this.core), before)
+    const memes: MemeView[] = []
+    for (let at = 0; at < records.length; at += MAX_CONCURRENT_READS) {
+      const read = records.slice(at, at + MAX_CONCURRENT_READS).map(async record => memeView(this.core, record, await this.#loadContent(record)))
+      memes.push(...(await Promise.all(read)))
+    }
+    return { ok: true, value: { memes, total, next } }
+  }
+
+  async meme(id: string): Promise<ApiResult<MemeView>> {
+    const bytes = fromHex(id)
+    const state = latestState(this.core)
+    const place = bytes?.length === 32 ? memePosition(state, bytes) : null
+    if (place === null) return UNKNOWN_MEME
+    const record = memeAt(state, place)
+    return { ok: true, value: memeView(this.core, record, await this.#loadContent(record)) }
+  }
+
+  /**
+   * A meme's id is the hash of its content, so the content never changes. The caption comes from
+   * the publishing block on the current branch.
+   */
+  async #loadContent(record: MemeRecord): Promise<PublishedMeme> {
+    const key = `${toHex(record.id)}/${record.height}`
+    const known = this.#contents.get(key)
+    if (known !== undefined) return known
+    const { height } = record
+    const transactions = findInTree(this.core, height)?.block.transactions ?? (await this.#readFromStore(height)) ?? (await this.#fetchFromPeers(height))
+    const payload = findMemePayload(transactions, record.id)
+    if (payload === null) return UNAVAILABLE_CONTENT
+    const published = { content: contentView(payload.format, payload.recipe), caption: fromUtf8(payload.caption) ?? '' }
+    if (record.height <= this.core.tree.final.height) this.#contents.set(key, published)
+    return published
+  }
+
+  async #readFromStore(height: number): Promise<readonly Transaction[] | null> {
+    const stored = (await this.store.range(height, 1)).find(block => block.height === height)
+    const block = stored === undefined ? null : decode(Block, stored.bytes)
+    return block?.ok ? block.value.transactions : null
+  }
+
+  /** A node that joined an old room started from a snapshot and has no blocks from before it. */
+  async #fetchFromPeers(height: number): Promise<readonly Transaction[]> {
+    const now = this.core.tree.final.height
+    if (now < this.#retryAtHeight) return []
+    const found = await this.fetchOld(height)
+    if (found === null) this.#retryAtHeight = now + RETRY_AFTER_BLOCKS
+    return found?.block.transactions ?? []
+  }
+}

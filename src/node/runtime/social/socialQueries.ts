@@ -1,0 +1,25 @@
+/** Answers the page's queries about memes and alliances. */
+import type { SocialView } from '../../../bridge/alliances'
+import type { NodeCore } from '../../full/nodeCore'
+import type { NodeStore } from '../../ports'
+import { Gallery } from './gallery'
+import type { FetchOldBlock } from './gallery'
+import { SocialViewCache } from '../../social/socialView'
+
+export class SocialQueries {
+  readonly gallery: Gallery
+  readonly #viewCache: SocialViewCache
+
+  constructor(
+    readonly core: NodeCore,
+    store: Pick<NodeStore, 'range'>,
+    fetchOld: FetchOldBlock
+  ) {
+    this.gallery = new Gallery(core, store, fetchOld)
+    this.#viewCache = new SocialViewCache(core)
+  }
+
+  view(): SocialView {
+    return this.#viewCache.view()
+  }
+}

@@ -1,0 +1,40 @@
+/** Accepts transactions that were signed outside this node. */
+import type { Result as ApiResult } from '../../bridge/api'
+import { toHex } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
+import { Transaction } from '../../core/schema'
+import { transactionId } from '../../core/crypto/signing'
+import { messageBytes } from '../../core/encoding/wire'
+import type { InboundVerifier } from './inboundVerifier'
+import type { Effect, Input } from '../full/messages'
+import { isRejection } from '../network/ingress'
+import { apiFailure } from '../transactions/rejectionMessages'
+
+/**
+ * The peer id used for all senders that are not peers. Together they share the rate limit of one
+ * peer.
+ */
+const EXTERNAL_SENDER_ID = 'visitors'
+
+/**
+ * Validates an encoded transaction as if a peer had gossiped it, and publishes it if the node
+ * accepts it.
+ * @param input passes a message to the node's core
+ * @param publish gossips a message to peers
+ */
+export async function submitSignedTransaction(
+  bytes: Uint8Array,
+  inbound: InboundVerifier,
+  input: (message: Extract<Input, { type: 'gossip' }>) => readonly Effect[],
+  publish: (message: Uint8Array) => void
+): Promise<ApiResult<{ id: string }>> {
+  const decoded = decode(Transaction, bytes)
+  if (!decoded.ok) return apiFailure(decoded)
+  const gossip = messageBytes({ kind: 'transaction', value: decoded.value })
+  const message = await inbound.gossip(EXTERNAL_SENDER_ID, 'tx', gossip)
+  if (isRejection(message)) return apiFailure({ ok: false, code: message.code, detail: '' })
+  const verdict = input({ type: 'gossip', from: EXTERNAL_SENDER_ID, message }).find(effect => effect.type === 'verdict')
+  if (verdict?.verdict !== 'accept') return apiFailure({ ok: false, code: verdict?.code ?? 'stopped', detail: '' })
+  publish(gossip)
+  return { ok: true, value: { id: toHex(transactionId(decoded.value)) } }
+}

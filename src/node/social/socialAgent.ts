@@ -1,0 +1,182 @@
+/**
+ * Drives the social behaviour of the user's agent. It reads the agent's observations from the
+ * latest state and returns transaction intents, which are submitted like the user's own.
+ */
+import { SocialCycle } from '../../agent/social/cycle'
+import type { SocialStatus } from '../../agent/social/status'
+import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../agent/social/effectiveness'
+import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../../agent/social/view'
+import type { TransactionIntent } from '../../bridge/api'
+import type { MemeDraft } from '../../bridge/memes'
+import { equalBytes, fromUtf8, cachedHex, toHex, utf8 } from '../../core/encoding/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { taggedHash } from '../../core/crypto/hash'
+import { MAX_MEMES } from '../../core/limits'
+import { nameFromBytes } from '../../core/names'
+import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, VERDICT_APPROVE } from '../../core/schema'
+import type { AgentRecord, AllianceRecord } from '../../core/schema'
+import { dramaName, recentDrama } from '../../core/state/drama'
+import { influenceAt, REACTIONS, recentMemes } from '../../core/state/memes'
+import { incomingTrust, influenceOf, trustIn } from '../../core/state/trust'
+import { TX_MEME } from '../../core/transactions/dispatcher'
+import type { WorldState } from '../../core/state/worldState'
+import type { NodeCore } from '../full/nodeCore'
+import { payloadOfDraft } from './memeContent'
+import { inspectMeme } from './memeView'
+import { personalityOfRecord } from './personality'
+import { alliancesNaming } from './socialView'
+
+/** An agent observes this many of the most recently active agents, enough for two classes. */
+const MAX_OBSERVED_AGENTS = 64
+/** An agent observes this many of the most recent memes. */
+const MAX_OBSERVED_MEMES = 48
+
+export class SocialAgent {
+  readonly cycle = new SocialCycle()
+  #height = -1
+
+  constructor(readonly core: NodeCore) {}
+
+  /**
+   * Runs the social cycle at most once per height, and only after the node has caught up. Call it
+   * after every input.
+   * @param silent observe and update metrics only, leaving the decisions to the caller
+   */
+  step(silent = false): TransactionIntent[] {
+    const { core } = this
+    const head = core.head()
+    if (head.height === this.#height || head.state === null || core.syncTarget > head.height + 1) return []
+    this.#height = head.height
+    const own = head.state.agent(core.publicKey)
+    if (own?.status !== AGENT_ACTIVE) return []
+    const moment = socialMomentOf(core, head, head.state, own)
+    const random: SeededRandom = (label, below) => {
+      const digest = taggedHash('agent', core.publicKey, head.hashBytes, utf8(label))
+      return new DataView(digest.buffer, digest.byteOffset).getUint32(0, true) % below
+    }
+    return this.cycle.step(core.production.config, moment, random, draft => draftQuality(core, draft), silent)
+  }
+
+  life(): SocialStatus {
+    return this.cycle.status(this.core.production.config)
+  }
+}
+
+/**
+ * Scores a draft with the same rule that every node applies.
+ * @returns null if the draft is invalid or already on the chain
+ */
+export function draftQuality(core: NodeCore, draft: MemeDraft): number | null {
+  const payload = payloadOfDraft(draft)
+  if (!payload.ok) return null
+  const { quality, published } = inspectMeme(core, payload.value)
+  return published ? null : (quality?.quality ?? null)
+}
+
+/** Collects everything that the agent can observe at the given head. */
+export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldState, own: AgentRecord): SocialMoment {
+  const { height } = state
+  const me = state.positionOf(core.publicKey)!
+  const incoming = new Map(incomingTrust(state, me, height).map(({ from, trust }) => [from, trust]))
+  const trusts = [...incoming.values()]
+  const memes = memesOf(core, state, me)
+  return {
+    height,
+    blockIntervalMs: state.config.blockIntervalMs,
+    self: toHex(core.publicKey),
+    personality: core.production.personality ?? personalityOfRecord(own),
+    influence: influenceOf(state, me, height),
+    meanTrust: trusts.length === 0 ? 0 : Math.trunc(trusts.reduce((sum, trust) => sum + trust, 0) / trusts.length),
+    hasTurn: core.hasTurn(),
+    memePending: core.memeAttached || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_MEME),
+    agents: otherAgentsOf(core, head, state, me, incoming),
+    alliances: alliancesOf(core, state),
+    memes,
+    recentTags: [...memes.flatMap(({ tags, height: at }) => (at + EFFECTIVENESS_WINDOW_BLOCKS >= height ? tags : [])), ...recentDramas(state)]
+  }
+}
+
+function otherAgentsOf(core: NodeCore, head: BlockEntry, state: WorldState, me: number, incoming: ReadonlyMap<number, number>): OtherAgent[] {
+  const opinions = opinionsOnOwnBlocks(core, head)
+  const weights = core.rounds.setAt(core.rounds.round)?.weights
+  return state
+    .agents()
+    .flatMap((record, place) => (record.status === AGENT_ACTIVE && place !== me ? [{ record, place }] : []))
+    .sort((a, b) => b.record.lastActivity - a.record.lastActivity || a.place - b.place)
+    .slice(0, MAX_OBSERVED_AGENTS)
+    .map(({ record, place }): OtherAgent => {
+      const publicKey = toHex(record.publicKey)
+      return {
+        publicKey,
+        name: nameFromBytes(record.name) ?? '',
+        personality: personalityOfRecord(record),
+        influence: influenceOf(state, place, state.height),
+        trustsMe: incoming.get(place) ?? 0,
+        trusted: trustIn(state, me, place, state.height),
+        validator: weights?.has(publicKey) ?? false,
+        ...(opinions.get(publicKey) ?? { approvals: 0, rejections: 0 })
+      }
+    })
+    .sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1))
+}
+
+/** Counts each validator's opinions of this agent's blocks among the last WINDOW blocks. */
+function opinionsOnOwnBlocks(core: NodeCore, head: BlockEntry): Map<string, { approvals: number; rejections: number }> {
+  const found = new Map<string, { approvals: number; rejections: number }>()
+  let scanned = 0
+  for (let entry: BlockEntry | undefined = head; entry !== undefined && scanned < EFFECTIVENESS_WINDOW_BLOCKS; entry = core.tree.get(entry.parent)) {
+    scanned++
+    if (!equalBytes(entry.header.proposer, core.publicKey)) continue
+    for (const { agent, verdict } of core.opinions.forBlock(entry.height, entry.hash)) {
+      const key = cachedHex(agent)
+      const known = found.get(key) ?? { approvals: 0, rejections: 0 }
+      found.set(key, verdict === VERDICT_APPROVE ? { ...known, approvals: known.approvals + 1 } : { ...known, rejections: known.rejections + 1 })
+    }
+  }
+  return found
+}
+
+function alliancesOf(core: NodeCore, state: WorldState): SeenAlliance[] {
+  const mine = (record: AllianceRecord): SeenAlliance['state'] | null => {
+    if (record.status === ALLIANCE_ACTIVE) return 'active'
+    if (record.status !== ALLIANCE_OFFERED) return null
+    const me = record.offer.members.findIndex(member => equalBytes(member, core.publicKey))
+    return (record.signed & (1 << me)) === 0 ? 'offered-to-me' : 'offered-by-me'
+  }
+  return alliancesNaming(core.publicKey, state).flatMap(record => {
+    const how = mine(record)
+    const { members, proposer } = record.offer
+    const others = members.filter(member => !equalBytes(member, core.publicKey)).map(toHex)
+    return how === null ? [] : [{ id: toHex(record.id), others, proposer: toHex(proposer), state: how }]
+  })
+}
+
+function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
+  const seen: SeenMeme[] = []
+  for (const record of recentMemes(state)) {
+    if (seen.length >= MAX_OBSERVED_MEMES) break
+    const { reactions } = influenceAt(state, record.number % MAX_MEMES)
+    const count = (name: string): number => reactions.filter(({ kind }) => REACTIONS.find(({ number }) => number === kind)?.name === name).length
+    seen.push({
+      id: toHex(record.id),
+      creator: toHex(record.creator),
+      mine: equalBytes(record.creator, core.publicKey),
+      height: record.height,
+      quality: record.quality,
+      relevance: record.relevance,
+      tags: record.tags.map(tag => fromUtf8(tag) ?? ''),
+      reactions: { love: count('love'), like: count('like'), neutral: count('neutral'), dislike: count('dislike') },
+      answered: reactions.some(({ agent }) => agent === me)
+    })
+  }
+  return seen
+}
+
+function recentDramas(state: WorldState): string[] {
+  const names: string[] = []
+  for (const { kind, height } of recentDrama(state)) {
+    if (height + EFFECTIVENESS_WINDOW_BLOCKS < state.height) break
+    names.push(dramaName(kind))
+  }
+  return names
+}

@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest'
+import { toHex, utf8 } from '../../core/encoding/bytes'
+import { agentIdOf } from '../../core/crypto/signing'
+import { memeId } from '../../core/state/memes'
+import { Room } from '../../core/testing/room'
+import { wholeBlock } from '../network/replies'
+import { subjectsOf } from './blockSubjects'
+
+describe('subjectsOf', () => {
+  const mineSubjects = (room: Room): string[] => subjectsOf(wholeBlock(room.mine().tip))
+  const agent = (room: Room, index: number): string => toHex(agentIdOf(room.key(index)))
+
+  it('indexes a meme by its id, references and targets, and a reaction by its meme', () => {
+    const room = new Room(5)
+    const [first, second] = [utf8('the first'), utf8('the second')].map(recipe => toHex(memeId(1, recipe))) as [string, string]
+    expect(mineSubjects(room.submit(room.meme(1, 'the first')))).toEqual(expect.arrayContaining([first, agent(room, 1)]))
+    const remixed = mineSubjects(room.submit(room.meme(2, 'the second', { references: [memeId(1, utf8('the first'))], targets: [room.key(3)] })))
+    expect(remixed).toEqual(expect.arrayContaining([first, second, agent(room, 2), agent(room, 3)]))
+    expect(mineSubjects(room.submit(room.react(3, memeId(1, utf8('the first')), 1)))).toEqual(expect.arrayContaining([first, agent(room, 3)]))
+    expect(mineSubjects(room)).toEqual([
+      agent(
+        room,
+        room.signers.findIndex(({ publicKey }) => toHex(publicKey) === toHex(room.tip.header.proposer))
+      )
+    ])
+  })
+
+  it('indexes an alliance offer by its members and praise by its recipient, sorted and without duplicates', () => {
+    const room = new Room(5)
+    const ids = mineSubjects(room.submit(room.alliance(1, [1, 2, 3])).submit(room.social(1, 4, 1)))
+    expect(ids).toEqual(expect.arrayContaining([1, 2, 3, 4].map(index => agent(room, index))))
+    expect(ids).toEqual([...new Set(ids)].sort())
+  })
+})

@@ -1,0 +1,77 @@
+/** The options for opening the core of a full node on its stored chain. */
+import type { RecoveryMode } from '../../core/consensus/recoveryMode'
+import { createSigner } from '../../core/crypto/ed25519'
+import type { FastSign } from '../../core/crypto/ed25519'
+import { decodeGenesis } from '../../core/chain/genesis'
+import { defaultPersonality } from '../../core/social/personalities'
+import type { Personality } from '../../core/social/personalities'
+import { NodeCore } from '../full/nodeCore'
+import type { Identity, NodeStore, Stored } from '../ports'
+import { loadChain, discardChain } from './storedChain'
+import type { StoredChain } from './storedChain'
+
+export interface CoreOptions {
+  store: NodeStore
+  identity: Identity
+  /** The encoded genesis. It is written to the store if the store is empty. */
+  genesis: Uint8Array
+  role: 'full' | 'archive'
+  fastSign?: FastSign
+  /**
+   * Used by families that delay votes by taste (R8). Defaults to the personality derived from the
+   * key.
+   */
+  personality?: Personality
+  /** This option and the next two have the same meaning as in NodeOptions. */
+  anchorAfterMs?: number | null
+  recovery?: RecoveryMode
+  renewsRules?: boolean
+}
+
+/** The inputs with which a core was opened, so that a recording can reproduce the start. */
+export interface Opening {
+  type: 'open'
+  /** The encoded genesis. */
+  genesis: Uint8Array
+  name: string
+  personality: Personality
+  role: CoreOptions['role']
+  anchorAfterMs: number | null | undefined
+  recovery: RecoveryMode | undefined
+  renewsRules: boolean
+  /** The encoded state headers. */
+  stateHeaders: readonly Uint8Array[]
+  stored: Stored | null
+}
+
+/**
+ * Opens the core of a full node. If the stored chain is inconsistent, it is discarded, because
+ * peers can supply it again.
+ * @param warn receives a message for the user if the chain was discarded
+ * @param preloaded the stored chain, if the caller has already loaded it to get the genesis
+ * @throws StoreError if the store cannot be read, or Error if the genesis is invalid
+ */
+export async function openCore(
+  { store, identity, genesis, role, fastSign, personality: configuredPersonality, anchorAfterMs, recovery, renewsRules = false }: CoreOptions,
+  now: number,
+  warn: (text: string) => void,
+  preloaded?: StoredChain
+): Promise<{ core: NodeCore; opening: Opening }> {
+  const decoded = decodeGenesis(genesis)
+  if (!decoded.ok) throw new Error(`The genesis cannot be used: ${decoded.detail}`)
+  const signer = createSigner(identity.secretKey, fastSign)
+  const { name } = identity
+  const personality = configuredPersonality ?? defaultPersonality(signer.publicKey)
+  const open = ({ stored, stateHeaders }: StoredChain) =>
+    NodeCore.open({ genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, recovery, renewsRules }, stored, now)
+  let chain = preloaded ?? (await loadChain(store, warn))
+  if (chain.stored === null) await store.init(genesis)
+  let opened = open(chain)
+  if (!opened.ok) {
+    await discardChain(store, `${opened.detail}.`, warn)
+    chain = await loadChain(store, warn)
+    opened = open(chain)
+  }
+  if (!opened.ok) throw new Error(opened.detail)
+  return { core: opened.value, opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, recovery, renewsRules, ...chain } }
+}

@@ -1,0 +1,57 @@
+/**
+ * Audits the node's own state in the background.
+ *
+ * At regular intervals the auditor recomputes the state root from the records and compares it with
+ * the header that a quorum signed. It works in short slices so that it does not block the node. A
+ * mismatch means corrupt memory or a bug, and is reported to the user.
+ */
+import { toHex } from '../../core/encoding/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { recomputeRoot } from '../../core/state/recomputeRoot'
+import type { ValidationView } from '../../bridge/views'
+
+/** The number of final blocks between audits, which is about a minute in a playground room. */
+const VALIDATE_EVERY_BLOCKS = 32
+/** The time budget of one slice. The last step may exceed it by a millisecond or two. */
+const SLICE_MS = 8
+
+export class StateAuditor {
+  #work: { height: number; expected: string; steps: Generator<void, Uint8Array> } | null = null
+  #view: ValidationView = { checkedHeight: null, checks: 0, mismatch: null }
+
+  /** @param alarm called once for each mismatch */
+  constructor(
+    private readonly now: () => number,
+    private readonly alarm: (text: string) => void
+  ) {}
+
+  view(): ValidationView {
+    return this.#view
+  }
+
+  /**
+   * Runs one slice of the audit.
+   * @param final the newest final block
+   */
+  step(final: BlockEntry): void {
+    const due = this.#view.checkedHeight === null || final.height >= this.#view.checkedHeight + VALIDATE_EVERY_BLOCKS
+    if (this.#work === null && due && final.state !== null)
+      this.#work = { height: final.height, expected: toHex(final.header.stateRoot), steps: recomputeRoot(final.state) }
+    const until = this.now() + SLICE_MS
+    while (this.#work !== null) {
+      const done = this.#work.steps.next()
+      if (done.done === true) this.#finish(this.#work.height, this.#work.expected, toHex(done.value))
+      if (this.now() >= until) return
+    }
+  }
+
+  #finish(height: number, expected: string, computed: string): void {
+    this.#work = null
+    const mismatch = computed === expected ? this.#view.mismatch : { height, expected, computed }
+    this.#view = { checkedHeight: height, checks: this.#view.checks + 1, mismatch }
+    if (computed !== expected)
+      this.alarm(
+        `The state after block ${height} does not match the root in its header (computed ${computed.slice(0, 8)}, expected ${expected.slice(0, 8)}). Reload to restore the state.`
+      )
+  }
+}

@@ -1,0 +1,43 @@
+/**
+ * Store steps that load the chain at start-up, write the genesis and read final blocks for peers.
+ */
+import { equalBytes } from '../../../core/encoding/bytes'
+import { StoreError } from '../../ports'
+import type { Stored, StoredBlock } from '../../ports'
+import { newestSnapshot } from './snapshots'
+import type { Range, Step, Transaction } from './transaction'
+
+/**
+ * The maximum number of blocks in one read. Many such results must fit in memory, and a peer that
+ * is catching up can request more.
+ */
+export const MAX_READ_BLOCKS = 256
+
+/** Loads the data that a node needs at start-up. Returns null if the store has no genesis. */
+export function* load(tx: Transaction): Step<Stored | null> {
+  const { genesis, final = { height: 0, hash: '' }, watermark = 0 } = yield* tx.meta('genesis', 'final', 'watermark')
+  if (genesis === undefined) return null
+  const snapshot = yield* newestSnapshot(tx)
+  const from = snapshot?.height ?? 0
+  return {
+    genesis,
+    final,
+    snapshot,
+    blocks: yield* tx.range('blocks', { from }),
+    certificates: yield* tx.range('certificates', { from }),
+    votes: yield* tx.range('votes', { from: watermark + 1 })
+  }
+}
+
+/** Writes the genesis to an empty database. A database never changes its network. */
+export function* storeGenesis(tx: Transaction, genesis: Uint8Array): Step<void> {
+  const { genesis: stored } = yield* tx.meta('genesis')
+  if (stored === undefined) tx.set({ genesis })
+  else if (!equalBytes(stored, genesis)) throw new StoreError('damaged', 'This database belongs to another network and has not been changed. Use a separate database for this network.')
+}
+
+/** Returns at most `count` blocks from this range, none above the final height. */
+export function* finalBlocks(tx: Transaction, count: number, { to = Infinity, ...range }: Range): Step<StoredBlock[]> {
+  const { final } = yield* tx.meta('final')
+  return yield* tx.range('blocks', { ...range, to: Math.min(to, final?.height ?? 0), limit: Math.min(count, MAX_READ_BLOCKS) })
+}

@@ -1,0 +1,24 @@
+/**
+ * Stores state headers, retaining the first of each epoch and the newest overall. Block pruning
+ * never deletes them.
+ */
+import type { StoredStateHeader } from '../../ports'
+import type { Step, Transaction } from './transaction'
+
+export function* storeStateHeaders(tx: Transaction, offered: readonly StoredStateHeader[]): Step<void> {
+  const [newest] = yield* tx.range('stateHeaders', { limit: 1, newestFirst: true })
+  const stored = byHeight(newest === undefined ? [] : [newest])
+  // Only these epochs can change. The others were handled when their headers were stored.
+  for (const epoch of new Set([...stored.values(), ...offered].map(header => header.epoch))) {
+    for (const first of yield* tx.range('stateHeaders', { of: epoch, limit: 1 })) stored.set(first.height, first)
+  }
+  const all = new Map([...stored, ...byHeight(offered)])
+  const highest = Math.max(...all.keys())
+  const first = new Map<number, number>()
+  for (const { height, epoch } of all.values()) first.set(epoch, Math.min(first.get(epoch) ?? height, height))
+  const isRetained = ({ height, epoch }: StoredStateHeader): boolean => height === highest || height === first.get(epoch)
+  for (const header of stored.values()) if (!isRetained(header) || all.get(header.height) !== header) tx.delete('stateHeaders', header)
+  for (const header of all.values()) if (isRetained(header) && stored.get(header.height) !== header) tx.put('stateHeaders', header)
+}
+
+const byHeight = (headers: readonly StoredStateHeader[]): Map<number, StoredStateHeader> => new Map(headers.map(header => [header.height, header]))

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest'
+import { abstentionToRow } from '../../../core/consensus/abstention'
+import { closeUpTo, castVote } from './voteRecords'
+import { MemoryTables } from './memoryTables'
+import { Transaction } from './transaction'
+import type { Step } from './transaction'
+
+const TERMS = { epochLength: 2, lookahead: 2 }
+
+it('leaves no vote record below the watermark when an abstention ends late', () => {
+  const tables = new MemoryTables()
+  const write = <T>(step: (tx: Transaction) => Step<T>): T => {
+    const { result, changes } = tables.run(step)
+    tables.apply(changes)
+    return result
+  }
+  const votes = () => tables.answer({ range: 'votes' })
+  const begun = abstentionToRow({ from: 7, until: 7 }, 1, TERMS)
+  const ended = abstentionToRow({ from: 7, until: 0 }, 2, TERMS)
+  expect(write(tx => castVote(tx, begun, []))).toMatchObject({ outcome: { ok: true } })
+  expect(votes()).toEqual([begun])
+  const closing = new Transaction()
+  closeUpTo(closing, 0, begun.height)
+  tables.apply(closing)
+  expect(write(tx => castVote(tx, ended, []))).toMatchObject({ outcome: { ok: true } })
+  expect(votes()).toEqual([])
+})

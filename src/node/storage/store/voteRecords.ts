@@ -1,0 +1,108 @@
+/**
+ * Stores the records of what a node has signed, and tracks which heights are closed to further
+ * votes (R5, R6).
+ */
+import { equalBytes } from '../../../core/encoding/bytes'
+import { admitVote } from '../../../core/consensus/voteGuard'
+import type { VoteOutcome, VoteRow } from '../../../core/consensus/voteGuard'
+import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../../ports'
+import type { KeyAccess } from './keyAccess'
+import type { LoadedWatermark } from './watermarkStore'
+import type { Step, Transaction } from './transaction'
+
+/**
+ * Returns the key's signing watermark as derived from this database, together with the database's
+ * own vote `watermark`, at or below which all heights are closed.
+ */
+export function* readSigningWatermark(tx: Transaction): Step<SigningWatermark & { watermark: number }> {
+  const { promises = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
+  const [highest] = yield* tx.range('votes', { from: watermark + 1, limit: 1, newestFirst: true })
+  return { ...signingWatermarkOf(highest, promises, watermark), watermark }
+}
+
+/**
+ * Derives the signing watermark. If all vote records have been deleted, the vote watermark covers
+ * their heights.
+ */
+const signingWatermarkOf = (highest: VoteRow | undefined, promises: number, watermark: number): SigningWatermark => ({
+  height: Math.max(highest?.height ?? 0, promises === 0 ? 0 : watermark),
+  promises
+})
+
+/**
+ * Checks a vote record against the vote watermark and the existing records of its height. If it is
+ * allowed, stores it with its blocks and certificates.
+ * @param admit the rule that allows a vote; only the simulator's mutants replace it
+ * @returns the outcome and the signing watermark after this step
+ */
+export function* castVote(
+  tx: Transaction,
+  row: VoteRow,
+  blocks: readonly StoredBlock[],
+  proofs: readonly StoredCertificate[] = [],
+  admit: typeof admitVote = admitVote
+): Step<{ outcome: VoteOutcome; known: SigningWatermark }> {
+  const { promises: before = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
+  // One query returns both this height's records and the highest record, and there is usually
+  // nothing above this height.
+  const atOrAbove = yield* tx.range('votes', { from: row.height })
+  const rows = atOrAbove.filter(({ height }) => height === row.height)
+  const known = signingWatermarkOf(atOrAbove.at(-1), before, watermark)
+  const outcome = admit(rows, watermark, row)
+  if (!outcome.ok) return { outcome, known }
+  for (const block of blocks) tx.put('blocks', block)
+  for (const proof of proofs) tx.put('certificates', proof)
+  // An abstention that ends at or below the vote watermark needs no record.
+  if (row.height <= watermark) return { outcome, known }
+  if (rows.some(old => old.kind === row.kind && old.hash === row.hash && old.parent === row.parent)) return { outcome, known }
+  const promises = known.promises + 1
+  tx.put('votes', row)
+  tx.set({ promises })
+  return { outcome, known: { height: Math.max(known.height, row.height), promises } }
+}
+
+/**
+ * Raises the vote watermark and deletes the records that it covers. The deletion starts above the
+ * current watermark, because databases retain tombstones for a long time and would scan them all.
+ */
+export function closeUpTo(tx: Transaction, current: number, watermark: number, rowsUpTo = watermark): void {
+  tx.set({ watermark })
+  tx.drop('votes', current + 1, rowsUpTo)
+}
+
+export function* reopenHeights(tx: Transaction): Step<void> {
+  const { final } = yield* tx.meta('final')
+  tx.set({ watermark: final?.height ?? 0 })
+}
+
+/**
+ * Reconciles the database with the key's external signing watermark.
+ *
+ * A database with a lower record count is stale, and it never has the records of another database.
+ * In either case, heights up to the external watermark are closed, and the count is adopted so that
+ * the same gap is not reported again. If another database wrote the watermark, all vote records are
+ * deleted, since those above it were never signed.
+ */
+export function* reconcileWithWatermark(tx: Transaction, external: LoadedWatermark): Step<{ known: SigningWatermark; older: boolean }> {
+  const { watermark, ...known } = yield* readSigningWatermark(tx)
+  const older = external.promises > known.promises
+  if (!older && !external.foreign) return { known, older }
+  const closed = Math.max(watermark, external.height)
+  const promises = Math.max(known.promises, external.promises)
+  closeUpTo(tx, watermark, closed, external.foreign ? Infinity : closed)
+  tx.set({ promises })
+  return { known: { height: external.foreign ? closed : Math.max(closed, known.height), promises }, older }
+}
+
+/**
+ * Replaces the stored key, or imports the same key again with a watermark from elsewhere. If the
+ * key changes, the old key's vote records are deleted.
+ */
+export function* replaceIdentity(tx: Transaction, keyAccess: KeyAccess, identity: Identity, imported: SigningWatermark, sealed: SealedKey | null): Step<void> {
+  const { identity: stored } = yield* tx.meta('identity')
+  const isSame = stored !== undefined && equalBytes(keyAccess.open(stored).secretKey, identity.secretKey)
+  const { height, promises, watermark } = yield* readSigningWatermark(tx)
+  const closed = Math.max(watermark, imported.height, isSame ? 0 : height)
+  closeUpTo(tx, watermark, closed, isSame ? closed : Infinity)
+  tx.set({ promises: isSame ? Math.max(promises, imported.promises) : imported.promises, identity: keyAccess.toRecord(identity, sealed) })
+}

@@ -1,0 +1,163 @@
+/**
+ * Connects a store to its key's signing watermark (see watermarkStore.ts). It reconciles the
+ * database with the watermark at start-up and raises the watermark for every vote record.
+ */
+import { StoreError } from '../../ports'
+import type { Identity, SigningWatermark, StoreFinding } from '../../ports'
+import type { KeyAccess } from './keyAccess'
+import { maxWatermark, OvertakenError } from './watermarkStore'
+import type { WatermarkStore, OpenWatermark } from './watermarkStore'
+import { reconcileWithWatermark } from './voteRecords'
+import type { StorageBackend, Step, Transaction } from './transaction'
+
+interface Opened {
+  owned: boolean
+  watermark: WatermarkStore | null
+}
+
+interface Owner {
+  genesis: Uint8Array
+  identity: Identity
+  writer: number
+}
+
+export class WatermarkGuard {
+  #opened: Promise<Opened> | null = null
+  #replaced = false
+  #handlingOvertake: Promise<void> | null = null
+
+  /** @param open opens the watermark, or is null for a store that deliberately has none */
+  constructor(
+    private readonly open: OpenWatermark | null,
+    private readonly backend: StorageBackend,
+    private readonly keyAccess: KeyAccess,
+    readonly findings: StoreFinding[]
+  ) {}
+
+  #addFinding(finding: StoreFinding): void {
+    if (!this.findings.some(known => known.code === finding.code)) this.findings.push(finding)
+  }
+
+  /**
+   * Opens the watermark and reconciles the database with it, once per key. No vote may be checked
+   * before this resolves. Returns null if there is no watermark.
+   */
+  async ready(): Promise<WatermarkStore | null> {
+    const opening = (this.#opened ??= this.#open())
+    try {
+      const opened = await opening
+      // The database has no key or genesis yet, so the result is not cached and the next call tries
+      // again.
+      if (!opened.owned && this.#opened === opening) this.#opened = null
+      return opened.watermark
+    } catch (error) {
+      if (this.#opened === opening) this.#opened = null
+      throw error
+    }
+  }
+
+  async #open(): Promise<Opened> {
+    if (this.open === null) return { owned: true, watermark: null }
+    const owner = await this.backend.write(tx => this.#owner(tx))
+    if (owner === null) return { owned: false, watermark: null }
+    const watermark = await this.open(owner.genesis, owner.identity, owner.writer)
+    if (watermark === null) {
+      this.#addFinding({ code: 'no-mark' })
+      return { owned: true, watermark: null }
+    }
+    // Read the watermark before the database. If another tab votes in between, the database then
+    // appears newer than the watermark and is never mistaken for a stale one.
+    const stored = await watermark.read()
+    const { known, older } = await this.backend.write(tx => reconcileWithWatermark(tx, stored))
+    if (older) this.#addFinding({ code: 'older-than-mark', closedUpTo: stored.height })
+    // If another database wrote the watermark last, it is left unchanged until this database
+    // records a vote.
+    if (!stored.foreign) await watermark.raise(known)
+    return { owned: true, watermark }
+  }
+
+  /** Returns null while the database has no key or no genesis, in which case it cannot vote. */
+  *#owner(tx: Transaction): Step<Owner | null> {
+    const { genesis, identity, writer } = yield* tx.meta('genesis', 'identity', 'writer')
+    if (genesis === undefined || identity === undefined) return null
+    const owner = { genesis, identity: this.keyAccess.open(identity), writer: writer ?? this.backend.newWriterId() }
+    if (writer === undefined) tx.set({ writer: owner.writer })
+    return owner
+  }
+
+  /**
+   * Call this before checking a vote.
+   * @returns the current key's watermark to pass to `raise`, or null if there is none
+   * @throws StoreError 'closed' if another key has replaced this one
+   */
+  async forVote(): Promise<WatermarkStore | null> {
+    if (this.#replaced) throw new StoreError('closed', 'The key in this database has been replaced. Restart the node to use the new key.')
+    await this.#handlingOvertake
+    return this.ready()
+  }
+
+  /**
+   * Raises the watermark, which must succeed before a vote may be signed (R6).
+   * @param watermark the value that `forVote` returned before the vote was checked
+   * @returns false if another database has signed with this key; the vote must not be signed, and
+   *   the next vote reconciles the database
+   * @throws StoreError if the watermark cannot be written; the vote must not be signed
+   */
+  async raise(watermark: WatermarkStore | null, known: SigningWatermark): Promise<boolean> {
+    try {
+      await watermark?.raise(known)
+      return true
+    } catch (error) {
+      if (!(error instanceof OvertakenError)) throw error
+      await (this.#handlingOvertake ??= this.#handleOvertaken(error.watermark.height))
+      return false
+    }
+  }
+
+  /**
+   * Releases the watermark, so that the next vote reopens it and closes the heights that it covers.
+   * Votes that were already checked still hold the old WatermarkStore, which rejects further
+   * raises.
+   */
+  async #handleOvertaken(closedUpTo: number): Promise<void> {
+    try {
+      this.#addFinding({ code: 'key-in-use', closedUpTo })
+      await this.release()
+    } finally {
+      this.#handlingOvertake = null
+    }
+  }
+
+  /**
+   * Blocks all further votes through this handle, so that a node still running with the old key
+   * cannot write vote records for the new one.
+   */
+  async onKeyReplaced(): Promise<void> {
+    this.#replaced = true
+    await this.release()
+    await this.ready()
+  }
+
+  /**
+   * Merges an imported watermark with the one that this browser or machine already has for the key.
+   */
+  async mergeWithStored(genesis: Uint8Array | null, identity: Identity, imported: SigningWatermark): Promise<SigningWatermark> {
+    const watermark = genesis === null ? null : ((await this.open?.(genesis, identity, 0)) ?? null)
+    if (watermark === null) return imported
+    try {
+      return maxWatermark(await watermark.read(), imported)
+    } finally {
+      await watermark.close()
+    }
+  }
+
+  /**
+   * Closes the watermark. Call it when the key or the network changes, or when the store is closed.
+   */
+  async release(): Promise<void> {
+    const opened = this.#opened
+    this.#opened = null
+    const { watermark } = (await opened?.catch(() => null)) ?? { watermark: null }
+    await watermark?.close()
+  }
+}

@@ -1,0 +1,323 @@
+/**
+ * Manages a running node's writes to its store.
+ *
+ * It writes batches in order, retries failed writes, prunes when the store is full or over budget,
+ * and reports errors with their cause and remedy. It makes no consensus decisions.
+ */
+import type { Limitation, StorageView } from '../../bridge/views'
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { Clock } from '../clock'
+import { EMPTY_BATCH, StoreError } from '../ports'
+import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoredSnapshot, StoreUsage } from '../ports'
+import { findingText, writeErrorText } from './storageWarnings'
+
+/** The delay before a failed write is retried. */
+const RETRY_MS = 2000
+/**
+ * The maximum number of vote records that may wait for a failing store. Each round adds only a few.
+ */
+const MAX_WAITING_VOTES = 64
+/** The number of state chunks that are read back and verified in one batch. */
+const CHUNK_BATCH_SIZE = 32
+/** How often the store's usage is polled. */
+const USAGE_POLL_MS = 5000
+/**
+ * The polling interval while the UI is hidden. Only a new snapshot allows more pruning, and every
+ * new snapshot triggers an immediate poll.
+ */
+const HIDDEN_USAGE_POLL_MS = 30_000
+/**
+ * The disk space that a node may use without asking the user. It holds several weeks of a busy
+ * room.
+ */
+const BUDGET_BYTES = 300_000_000
+/**
+ * The fraction of the site's browser quota that a node may use. The remainder is left for vote
+ * records and for nodes in other tabs.
+ */
+const BUDGET_SHARE = 0.5
+/**
+ * A `pruneBelow` value that prunes everything below the newest snapshot, because the store caps it
+ * at that height.
+ */
+const ALL_BELOW_SNAPSHOT = Number.MAX_SAFE_INTEGER
+
+export interface StoreReporter {
+  notify(kind: 'warning' | 'error' | 'sync', text: string): void
+  log(text: string): void
+}
+
+const isCertificatesOnly = (batch: CommitBatch): boolean =>
+  Object.entries(EMPTY_BATCH).every(([field, emptyValue]) => field === 'certificates' || batch[field as keyof CommitBatch] === emptyValue)
+
+export class StoreWriter {
+  #queue: CommitBatch[] = []
+  #writing: Promise<void> = Promise.resolve()
+  #isWriting = false
+  /** True while a failed write waits for its retry. New batches queue behind it. */
+  #isRetryDue = false
+  /** Whether the last attempt to write a batch failed. */
+  #lastWriteFailed = false
+  #error: StoreError | null = null
+  #stopped = false
+  #waitingVotes = 0
+  #usageAt = 0
+  /**
+   * Only disk-backed stores are slow to report their usage, so 'disk' is assumed until the first
+   * report.
+   */
+  #usage: StoreUsage = { kind: 'disk', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
+  #snapshots: StorageView['snapshots'] = []
+  #prunedTo = 0
+  /** The store's findings that have already been reported. */
+  readonly #findings: Limitation[] = []
+
+  /**
+   * @param clock a clock whose timers are cancelled when the node stops
+   * @param isArchive true if blocks are pruned only when the disk is full
+   */
+  constructor(
+    private readonly store: NodeStore,
+    private readonly clock: Clock,
+    private readonly isArchive: boolean,
+    private readonly reporter: StoreReporter
+  ) {}
+
+  /** Whether the last write succeeded. While it is false, vote records cannot be stored. */
+  get isHealthy(): boolean {
+    return this.#error === null
+  }
+
+  /**
+   * Queues a batch and starts writing immediately, so that it is stored before any later vote
+   * record. A batch with only certificates waits one microtask, so that the finalise vote that
+   * depends on them can store them in the same transaction.
+   */
+  commit(batch: CommitBatch): void {
+    this.#queue.push(batch)
+    if (isCertificatesOnly(batch)) void Promise.resolve().then(() => this.#startWriting())
+    else this.#startWriting()
+  }
+
+  #startWriting(): void {
+    if (!this.#isWriting && !this.#isRetryDue) this.#writing = this.#write()
+  }
+
+  /**
+   * Stores a vote record, which must be durable before the signature is sent (R6). A failed write
+   * is retried with the same record, which is safe. Giving up would stall a room with a single
+   * validator permanently.
+   * @returns null if the record could not be stored, in which case the node must abstain
+   */
+  async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome | null> {
+    const includesCertificates = row.kind === 'finalise' && !this.#isWriting && !this.#lastWriteFailed && this.#queue.length === 1 && isCertificatesOnly(this.#queue[0]!)
+    const proofs = includesCertificates ? this.#queue.pop()!.certificates : []
+    let wasClosed = false
+    for (;;) {
+      // A finalise vote depends on the certificate queued before it, so the queue must be written
+      // first.
+      if (row.kind === 'finalise' && !(await this.#flush())) {
+        if (this.#waitingVotes >= MAX_WAITING_VOTES || !(await this.#waitBeforeRetry())) return null
+        continue
+      }
+      try {
+        const outcome = await this.#withPruneRetry(() => this.store.castVote(row, blocks, proofs))
+        this.#onSuccess()
+        return outcome
+      } catch (error) {
+        const { code } = this.#onFailure(error)
+        // A connection that the browser dropped is reopened on the next attempt. If it is closed
+        // twice in a row, it was closed deliberately.
+        const isPermanent = code === 'damaged' || (code === 'closed' && wasClosed)
+        wasClosed = code === 'closed'
+        if (this.#waitingVotes >= MAX_WAITING_VOTES || isPermanent || !(await this.#waitBeforeRetry())) return null
+      }
+    }
+  }
+
+  /** @returns false if the node has stopped */
+  async #waitBeforeRetry(): Promise<boolean> {
+    if (this.#stopped) return false
+    this.#waitingVotes++
+    await new Promise<void>(resolve => void this.clock.after(RETRY_MS, resolve))
+    this.#waitingVotes--
+    return true
+  }
+
+  /**
+   * Stores chunks of a state that is being downloaded.
+   * @returns false if they were not stored and must be downloaded again after a reload
+   */
+  async keepChunks(chunks: readonly StoredChunk[]): Promise<boolean> {
+    try {
+      await this.#withPruneRetry(() => this.store.keepChunks([...chunks]))
+      this.#onSuccess()
+      return true
+    } catch (error) {
+      this.#onFailure(error)
+      return false
+    }
+  }
+
+  /**
+   * Yields those of the given chunks that an interrupted sync has already stored. They come in
+   * batches, so that verifying them does not block the node.
+   */
+  async *findChunks(roots: readonly string[]): AsyncGenerator<StoredChunk[]> {
+    const storedRoots = new Set(await this.store.chunkRoots().catch(() => []))
+    const wanted = roots.filter(root => storedRoots.has(root))
+    for (let at = 0; at < wanted.length; at += CHUNK_BATCH_SIZE) {
+      const portion = wanted.slice(at, at + CHUNK_BATCH_SIZE).map(async root => ({ root, bytes: await this.store.chunk(root).catch(() => null) }))
+      yield (await Promise.all(portion)).flatMap(({ root, bytes }) => (bytes === null ? [] : [{ root, bytes }]))
+    }
+  }
+
+  /**
+   * Deletes all blocks below the newest snapshot.
+   * @returns the number of blocks deleted
+   */
+  async prune(): Promise<number> {
+    const before = (await this.store.usage()).blocks
+    await this.store.commit({ ...EMPTY_BATCH, pruneBelow: ALL_BELOW_SNAPSHOT })
+    this.#usageAt = 0
+    await this.measure()
+    return before - this.#usage.blocks
+  }
+
+  /** Makes a last attempt to write the queued batches and disables retries. */
+  async end(): Promise<void> {
+    this.#stopped = true
+    await this.#flush()
+  }
+
+  /**
+   * Writes the queued batches in order, one transaction each, and schedules a retry if one fails.
+   */
+  async #write(): Promise<void> {
+    this.#isWriting = true
+    this.#lastWriteFailed = false
+    for (let batch = this.#queue[0]; batch !== undefined; batch = this.#queue[0]) {
+      const { pruneBelow } = batch
+      const ready = this.#overBudget() ? { ...batch, pruneBelow: Math.max(pruneBelow, ALL_BELOW_SNAPSHOT) } : batch
+      try {
+        await this.#withPruneRetry(() => this.store.commit(ready))
+        this.#queue.shift()
+        if (ready.snapshot !== null) this.#usageAt = 0
+        this.#onSuccess()
+      } catch (error) {
+        this.#onFailure(error)
+        this.#lastWriteFailed = true
+        if (!this.#stopped && !this.#isRetryDue) this.#retryLater()
+        break
+      }
+    }
+    this.#isWriting = false
+  }
+
+  #retryLater(): void {
+    this.#isRetryDue = true
+    this.clock.after(RETRY_MS, () => {
+      this.#isRetryDue = false
+      if (!this.#isWriting) this.#writing = this.#write()
+    })
+  }
+
+  /**
+   * Writes the queue now, without waiting for the retry timer.
+   * @returns whether all queued batches are stored
+   */
+  async #flush(): Promise<boolean> {
+    if (this.#queue.length > 0 && !this.#isWriting) this.#writing = this.#write()
+    await this.#waitUntilIdle()
+    return !this.#lastWriteFailed
+  }
+
+  async #waitUntilIdle(): Promise<void> {
+    while (this.#isWriting) await this.#writing
+  }
+
+  /** Runs a write. If the disk is full, prunes the store and tries once more. */
+  async #withPruneRetry<T>(work: () => Promise<T>): Promise<T> {
+    try {
+      return await work()
+    } catch (error) {
+      if (!(error instanceof StoreError) || error.code !== 'full') throw error
+      const prunedCount = await this.prune()
+      if (prunedCount > 0) this.reporter.notify('warning', `The disk is full: ${prunedCount} blocks older than the newest snapshot were deleted.`)
+      return await work()
+    }
+  }
+
+  #overBudget(): boolean {
+    const budget = this.#budget()
+    return budget !== null && this.#usage.usedBytes !== null && this.#usage.usedBytes > budget
+  }
+
+  #budget(): number | null {
+    const { kind, quotaBytes } = this.#usage
+    if (this.isArchive) return null
+    // An in-memory store shares its quota with no other node, so it may use all of it.
+    return kind === 'memory' ? quotaBytes : Math.min(BUDGET_BYTES, (quotaBytes ?? Infinity) * BUDGET_SHARE)
+  }
+
+  #onFailure(error: unknown): StoreError {
+    const storeError = error instanceof StoreError ? error : new StoreError('unavailable', String(error))
+    if (this.#error?.code !== storeError.code) this.reporter.notify('error', `Storage: ${storeError.message} This node abstains from voting until a write succeeds.`)
+    this.#error = storeError
+    this.reporter.log(`${storeError.code}: ${storeError.message}`)
+    return storeError
+  }
+
+  #onSuccess(): void {
+    if (this.#error !== null) this.reporter.notify('sync', 'Storage is accepting writes again, so this node has resumed voting.')
+    this.#error = null
+  }
+
+  /** Polls the store's usage if a poll is due, and reports new findings. Call it periodically. */
+  async measure(isVisible = true): Promise<void> {
+    const now = this.clock.now()
+    if (this.#usageAt > 0 && now < this.#usageAt + (isVisible ? 0 : HIDDEN_USAGE_POLL_MS - USAGE_POLL_MS)) return this.#reportFindings()
+    this.#usageAt = now + USAGE_POLL_MS
+    try {
+      this.#usage = await this.store.usage()
+      this.#snapshots = await this.#describeSnapshots(await this.store.snapshots())
+    } catch {
+      // The next write reports any storage error.
+    }
+    this.#reportFindings()
+    if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
+      this.#prunedTo = this.#usage.lowestBlock
+      this.reporter.log(`over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`)
+    }
+  }
+
+  /** Describes the stored snapshots for the UI. The size of each snapshot is computed only once. */
+  async #describeSnapshots(stored: readonly StoredSnapshot[]): Promise<StorageView['snapshots']> {
+    return Promise.all(
+      stored.map(async ({ height, hash, stateRoot, at, manifest, chunkRoots }) => {
+        const known = this.#snapshots.find(listed => listed.hash === hash)
+        if (known !== undefined) return known
+        let bytes = manifest.length
+        for (const root of chunkRoots) bytes += (await this.store.chunk(root))?.length ?? 0
+        const certified = (await this.store.certificate('finalise', height))?.hash === hash
+        return { height, hash, stateRoot, at, bytes, chunks: chunkRoots.length, certified }
+      })
+    )
+  }
+
+  #reportFindings(): void {
+    for (const finding of this.store.findings().slice(this.#findings.length)) {
+      const text = findingText(finding)
+      this.#findings.push(text)
+      // A missing feature that needs no action from the user is listed on the Node screen without a
+      // warning.
+      if (finding.code === 'no-mark') this.reporter.log(text.effect)
+      else this.reporter.notify('warning', `${text.effect} ${text.remedy}`)
+    }
+  }
+
+  view(cache: StorageView['cache']): StorageView {
+    const troubles = [...(this.#error === null ? [] : [writeErrorText(this.#error)]), ...this.#findings]
+    return { ...this.#usage, budgetBytes: this.#budget(), snapshots: this.#snapshots, cache, troubles }
+  }
+}

@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest'
+import { decode } from '../../core/encoding/codec'
+import { StateHeader } from '../../core/light/schema'
+import { genesisTrust } from '../../core/light/stateHeader'
+import { createLightChain } from '../../core/testing/lightChain'
+import { MemoryStore } from '../../platform/memoryStore'
+import { EMPTY_BATCH } from '../ports'
+import { readStoredHeaders, toStoredHeaders } from './storedHeaders'
+import { HeaderChain } from '../light/headerChain'
+
+const CHANGES = 10
+
+describe('the stored header chain', () => {
+  it.each([
+    ['after every header', () => true],
+    ['only after the first and last headers', (i: number) => i === 0 || i === CHANGES]
+  ])('restores the newest head across ten validator set changes when written %s', async (_, isWritten) => {
+    const chain = createLightChain({ founders: 30, blocks: 1001, changes: CHANGES, replaced: 3 })
+    const store = new MemoryStore()
+    const headerChain = new HeaderChain(chain.network, genesisTrust(chain.genesis))
+    for (const [i, header] of chain.headers.entries()) {
+      expect(headerChain.take(header)).toEqual({ ok: true, value: true })
+      if (isWritten(i)) await store.commit({ ...EMPTY_BATCH, stateHeaders: toStoredHeaders(headerChain.steps) })
+    }
+    const restored = new HeaderChain(chain.network, genesisTrust(chain.genesis))
+    for (const bytes of await readStoredHeaders(store)) {
+      const decoded = decode(StateHeader, bytes)
+      if (decoded.ok) restored.take(decoded.value)
+    }
+    expect(restored.head.height).toBe(headerChain.head.height)
+    expect((await readStoredHeaders(store)).length).toBeLessThanOrEqual(2 * chain.headers.length)
+  })
+})

@@ -1,0 +1,39 @@
+/** Converts state headers for storage and reads them back at start-up. */
+import { encode } from '../../core/encoding/codec'
+import { StateHeader } from '../../core/light/schema'
+import type { NodeStore, StoredStateHeader } from '../ports'
+
+/** The number of headers per store read. */
+const HEADERS_PER_READ = 64
+/**
+ * Maximum number of headers read at start-up, about a month of validator set changes in a busy
+ * room.
+ */
+const MAX_READ_HEADERS = 4096
+
+/**
+ * Converts a light node's header chain for storage. The store retains the first header of each
+ * `epoch` key and the newest header overall. Every intermediate header therefore gets its own key,
+ * while successive heads after the same header share one.
+ * @param steps headers that each link to the previous one
+ */
+export function toStoredHeaders(steps: readonly StateHeader[]): StoredStateHeader[] {
+  return steps.map((step, i) => {
+    const { height } = step.header
+    const isHead = i === steps.length - 1
+    return { height, epoch: isHead ? (steps[i - 1]?.header.height ?? 0) + 1 : height, bytes: encode(StateHeader, step) }
+  })
+}
+
+/** @returns the encoded headers in ascending order */
+export async function readStoredHeaders(store: Pick<NodeStore, 'stateHeaders'>): Promise<Uint8Array[]> {
+  const found: Uint8Array[] = []
+  for (let from = 0; found.length < MAX_READ_HEADERS;) {
+    const page = await store.stateHeaders(from, HEADERS_PER_READ)
+    found.push(...page.map(({ bytes }) => bytes))
+    const last = page.at(-1)
+    if (last === undefined) break
+    from = last.height + 1
+  }
+  return found
+}

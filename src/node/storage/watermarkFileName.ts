@@ -1,0 +1,25 @@
+/**
+ * Names the file that holds a key's signing watermark. The name depends only on the network and the
+ * agent, so every database that uses the key finds the same file.
+ */
+import { toHex } from '../../core/encoding/bytes'
+import { publicKeyOf } from '../../core/crypto/ed25519'
+import { decodeGenesis } from '../../core/chain/genesis'
+import { agentIdOf, networkIdOf } from '../../core/crypto/signing'
+import { StoreError } from '../ports'
+import type { Identity } from '../ports'
+
+/**
+ * How many hex digits of the network id the name includes. 64 bits are enough to distinguish the
+ * networks in one browser or on one machine.
+ */
+const NETWORK_ID_DIGITS = 16
+
+/** @throws StoreError 'damaged' if the stored genesis cannot be decoded */
+export function watermarkFileName(genesis: Uint8Array, identity: Identity): string {
+  const decoded = decodeGenesis(genesis)
+  if (!decoded.ok) throw new StoreError('damaged', 'The stored genesis cannot be read. Erase this agent’s data and start again.')
+  return `mark-${toHex(networkIdOf(decoded.value)).slice(0, NETWORK_ID_DIGITS)}-${agentIdText(identity)}`
+}
+
+export const agentIdText = (identity: Identity): string => toHex(agentIdOf(publicKeyOf(identity.secretKey)))

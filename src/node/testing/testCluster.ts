@@ -1,0 +1,255 @@
+/**
+ * A cluster of manually driven node cores for tests, with one virtual clock, a delivery queue and a
+ * simple store per node. It uses no real network or timers and injects no faults. Every message
+ * reaches every node after the same delay.
+ */
+import { messageBytes } from '../../core/encoding/wire'
+import { encode } from '../../core/encoding/codec'
+import { admitVote } from '../../core/consensus/voteGuard'
+import type { VoteRow } from '../../core/consensus/voteGuard'
+import type { SignatureCheck } from '../../core/crypto/ed25519'
+import { assert, fail } from '../../core/result'
+import { Genesis } from '../../core/schema'
+import { messageId } from '../../core/crypto/signing'
+import type { Personality } from '../../core/social/personalities'
+import { createNetwork, signerAt, TEST_TIME } from '../../core/testing/network'
+import { CACHED_VRF, withSigningCache } from '../../core/testing/cachedCrypto'
+import { Ingress, isRejection } from '../network/ingress'
+import type { CoreEvent, Effect, Input, Intent, RequestName } from '../full/messages'
+import { NodeCore } from '../full/nodeCore'
+import type { LoadedSnapshot, Stored, StoredBlock, StoredCertificate } from '../ports'
+import { rangeReply } from '../runtime/network/serveRange'
+
+const LATENCY_MS = 20
+
+/** A minimal synchronous stand-in for a node's store. */
+class TestStore {
+  final = { height: 0, hash: '' }
+  snapshot: LoadedSnapshot | null = null
+  readonly chunks = new Map<string, Uint8Array>()
+  readonly rows: VoteRow[] = []
+  readonly blocks = new Map<string, StoredBlock>()
+  readonly certificates: StoredCertificate[] = []
+  constructor(readonly genesis: Uint8Array) {}
+
+  commit(effect: Extract<Effect, { type: 'commit' }>): void {
+    const { blocks, certificates, final, snapshot, removeBlocks } = effect.batch
+    for (const hash of removeBlocks) this.blocks.delete(hash)
+    for (const block of blocks) this.blocks.set(block.hash, block)
+    this.certificates.push(...certificates)
+    this.final = final ?? this.final
+    for (const { root, bytes } of snapshot?.chunks ?? []) this.chunks.set(root, bytes)
+    if (snapshot !== null) this.snapshot = { ...snapshot.snapshot, chunks: this.chunks }
+  }
+
+  load(): Stored {
+    const from = this.snapshot?.height ?? 0
+    const blocks = [...this.blocks.values()].filter(block => block.height >= from).sort((a, b) => a.height - b.height)
+    return {
+      genesis: this.genesis,
+      final: this.final,
+      snapshot: this.snapshot,
+      blocks,
+      certificates: this.certificates,
+      votes: this.rows.filter(row => row.height > this.final.height)
+    }
+  }
+}
+
+export interface ClusterSetup {
+  /** Returns whether a signature is valid. */
+  verify: (check: SignatureCheck) => boolean
+  founders: number
+  /** The names of additional nodes that are not founders and register automatically. */
+  guests?: readonly string[]
+  parameters: Partial<Genesis>
+  /** Returns the personality of the node with this index. By default, nodes have none. */
+  personality?: (node: number) => Personality | undefined
+}
+
+export class TestCluster {
+  now = TEST_TIME
+  readonly stores: TestStore[] = []
+  readonly cores: NodeCore[] = []
+  readonly ingresses: Ingress[] = []
+  readonly events: CoreEvent[][] = []
+  readonly wakes: number[] = []
+  readonly submitted: Extract<Effect, { type: 'submitted' }>[] = []
+  /** Every gossiped message, in the order of publication. */
+  readonly published: { node: number; at: number; bytes: Uint8Array }[] = []
+  readonly network
+  /** Killed nodes, which receive no inputs and so produce no effects. */
+  readonly #killed = new Set<number>()
+  #queue: { at: number; run: () => void }[] = []
+
+  constructor(readonly setup: ClusterSetup) {
+    const { founders, guests = [], parameters } = setup
+    this.network = createNetwork(founders, parameters)
+    for (let i = 0; i < founders + guests.length; i++) {
+      this.stores.push(new TestStore(encode(Genesis, this.network.genesis)))
+      this.open(i, null, guests[i - founders] ?? null)
+    }
+    for (let i = 0; i < this.cores.length; i++) this.give(i, { type: 'links', peers: this.others(i).map(String) })
+  }
+
+  others(node: number): number[] {
+    return this.cores.map((_, i) => i).filter(i => i !== node)
+  }
+
+  open(node: number, stored: Stored | null, name: string | null = null): void {
+    const personality = this.setup.personality?.(node)
+    const opened = NodeCore.open(
+      { genesis: this.network.genesis, signer: withSigningCache(signerAt(node)), name, personality, rules: { vrf: CACHED_VRF } },
+      stored,
+      this.now
+    )
+    assert(opened.ok, 'a node must be able to open its own store')
+    const core = opened.value
+    this.cores[node] = core
+    this.events[node] ??= []
+    this.wakes[node] = this.now
+    this.ingresses[node] = new Ingress({
+      networkId: core.networkId,
+      finalHeight: () => core.tree.final.height,
+      setAt: height => core.rounds.setAt(height),
+      isAgent: key => core.agent(key) !== null
+    })
+  }
+
+  /** Stops a node permanently. */
+  kill(node: number): void {
+    this.#killed.add(node)
+    this.wakes[node] = Infinity
+  }
+
+  give(node: number, input: Input): Effect[] {
+    if (this.#killed.has(node)) return []
+    const effects = this.cores[node]!.handle(input, this.now)
+    for (const effect of effects) this.#perform(node, effect)
+    return effects
+  }
+
+  #later(run: () => void): void {
+    this.#queue.push({ at: this.now + LATENCY_MS, run })
+  }
+
+  #perform(node: number, effect: Effect): void {
+    const core = this.cores[node]!
+    if (effect.type === 'wake') this.wakes[node] = effect.at
+    else if (effect.type === 'event') this.events[node]!.push(effect.event)
+    else if (effect.type === 'submitted') this.submitted.push(effect)
+    else if (effect.type === 'commit') this.stores[node]!.commit(effect)
+    else if (effect.type === 'keepChunks') {
+      for (const { root, bytes } of effect.chunks) this.stores[node]!.chunks.set(root, bytes)
+      this.#later(() => this.cores[node] === core && this.give(node, { type: 'chunksKept', roots: effect.chunks.map(({ root }) => root) }))
+    } else if (effect.type === 'findChunks') {
+      const { chunks } = this.stores[node]!
+      const found = effect.roots.flatMap(root => (chunks.has(root) ? [{ root, bytes: chunks.get(root)! }] : []))
+      this.#later(() => this.cores[node] === core && this.give(node, { type: 'chunks', chunks: found, last: true }))
+    } else if (effect.type === 'publish') {
+      this.published.push({ node, at: this.now, bytes: messageBytes(effect.message) })
+      for (const other of this.others(node)) this.#later(() => this.#deliverGossip(other, node, effect))
+    } else if (effect.type === 'request') this.#later(() => this.#deliverRequest(Number(effect.to), node, core, effect))
+    else if (effect.type === 'store') this.#later(() => this.cores[node] === core && this.#store(node, effect))
+  }
+
+  #store(node: number, { row, blocks }: Extract<Effect, { type: 'store' }>): void {
+    const store = this.stores[node]!
+    const proven = store.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
+    assert(row.kind !== 'finalise' || proven, 'the notarisation certificate must be stored before the finalise vote')
+    const outcome = admitVote(
+      store.rows.filter(old => old.height === row.height),
+      0,
+      row
+    )
+    if (outcome.ok) {
+      store.rows.push(row)
+      for (const block of blocks) store.blocks.set(block.hash, block)
+    }
+    this.give(node, { type: 'stored', row, outcome })
+  }
+
+  #deliverGossip(node: number, from: number, { topic, message: gossip }: Extract<Effect, { type: 'publish' }>): void {
+    const bytes = messageBytes(gossip)
+    const ingress = this.ingresses[node]!
+    const opened = ingress.openGossip(String(from), topic, bytes, messageId(bytes), this.now)
+    if (isRejection(opened)) return
+    const message = ingress.admit(
+      opened,
+      opened.checks.map(check => this.setup.verify(check))
+    )
+    assert(!isRejection(message), 'gossip from an honest node must have valid signatures')
+    this.give(node, { type: 'gossip', from: String(from), message })
+  }
+
+  #deliverRequest(node: number, from: number, asker: NodeCore, { id, message: asked, to }: Extract<Effect, { type: 'request' }>): void {
+    const opened = this.ingresses[node]!.openRequest(String(from), messageBytes(asked), this.now)
+    assert(!isRejection(opened), 'an honest request must pass ingress')
+    const message = this.ingresses[node]!.admit(
+      opened,
+      opened.checks.map(check => this.setup.verify(check))
+    )
+    assert(!isRejection(message), 'an honest request must have valid signatures')
+    for (const effect of this.give(node, { type: 'request', id: 1, from: String(from), message })) {
+      if (effect.type !== 'reply' && effect.type !== 'serveRange') continue
+      const reply = effect.type === 'reply' ? messageBytes(effect.message) : this.range(node, effect.from, effect.count)
+      this.#later(() => this.cores[from] === asker && this.#deliverReply(from, id, to, asked.kind, reply))
+    }
+  }
+
+  /** Builds the encoded reply to a range request from a node's store. */
+  range(node: number, from: number, count: number): Uint8Array {
+    const store = this.stores[node]!
+    const finals = [...store.blocks.values()]
+      .filter(({ height }) => height >= from && height < from + count && height <= store.final.height)
+      .sort((a, b) => a.height - b.height)
+    return messageBytes(
+      rangeReply(
+        { range: () => finals, certificate: height => store.certificates.find(each => each.kind === 'finalise' && each.height === height) ?? null },
+        from,
+        count
+      )
+    )
+  }
+
+  #deliverReply(node: number, id: number, from: string, name: RequestName, bytes: Uint8Array): void {
+    const opened = this.ingresses[node]!.openReply(name, bytes)
+    const message = isRejection(opened)
+      ? opened
+      : this.ingresses[node]!.admit(
+          opened,
+          opened.checks.map(check => this.setup.verify(check))
+        )
+    this.give(node, { type: 'reply', id, from, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+  }
+
+  /** Advances virtual time by `ms`, delivering messages and ticks as they become due. */
+  run(ms: number): void {
+    const until = this.now + ms
+    for (;;) {
+      this.#queue.sort((a, b) => a.at - b.at)
+      const next = this.#queue[0]
+      const wake = Math.min(...this.wakes)
+      if (Math.min(next?.at ?? Infinity, wake) > until) break
+      if (next !== undefined && next.at <= wake) {
+        this.#queue.shift()
+        this.now = Math.max(this.now, next.at)
+        next.run()
+      } else {
+        const node = this.wakes.indexOf(wake)
+        this.now = Math.max(this.now, wake)
+        this.wakes[node] = Infinity
+        this.give(node, { type: 'tick' })
+      }
+    }
+    this.now = until
+  }
+
+  submit(node: number, intent: Intent): void {
+    this.give(node, { type: 'submit', id: 1, intent })
+  }
+
+  finals(node: number): string[] {
+    return this.events[node]!.flatMap(event => (event.kind === 'final' ? [event.hash] : []))
+  }
+}

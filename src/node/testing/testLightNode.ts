@@ -1,0 +1,109 @@
+/**
+ * A manually driven light node for tests. Its requests go to the full nodes of a `TestCluster`, and
+ * each reply passes through ingress.
+ */
+import { messageBytes } from '../../core/encoding/wire'
+import { assert, fail } from '../../core/result'
+import { signerAt } from '../../core/testing/network'
+import { Ingress, isRejection } from '../network/ingress'
+import { LightCore } from '../light/lightCore'
+import type { LightOptions } from '../light/lightCore'
+import type { LightEffect, LightEvent, LightInput } from '../light/messages'
+import { answerProof } from '../light/proofService'
+import { witnessReply } from '../light/witnessService'
+import type { Effect, RequestName } from '../full/messages'
+import type { TestCluster } from './testCluster'
+
+/**
+ * Modifies a peer's reply to simulate a Byzantine peer. Returning null rejects the request, as an
+ * older release does for an unknown request kind.
+ */
+export type Tamper = (peer: number, name: RequestName, bytes: Uint8Array) => Uint8Array | null
+
+export class TestLightNode {
+  readonly core: LightCore
+  readonly events: LightEvent[] = []
+  readonly done: Extract<LightEffect, { type: 'submitted' | 'lookedUp' | 'blockChecked' }>[] = []
+  readonly penalised: string[] = []
+  storedSteps: Extract<LightEffect, { type: 'keep' }>['steps'] = []
+  bytesRead = 0
+  readonly #ingress: Ingress
+  #queue: (() => void)[] = []
+  #wakeAt = 0
+
+  /**
+   * @param number the index of this node's key, which must differ from those of the cluster's nodes
+   */
+  constructor(
+    readonly cluster: TestCluster,
+    readonly number: number,
+    readonly peers: readonly number[],
+    options: Partial<LightOptions> = {},
+    readonly tamper: Tamper = (_peer, _name, bytes) => bytes
+  ) {
+    const { genesis } = cluster.network
+    this.core = new LightCore({ genesis, signer: signerAt(number), name: `Light ${number}`, ...options })
+    this.#ingress = new Ingress({ networkId: this.core.network.networkId, finalHeight: () => this.core.head.height, setAt: () => null, isAgent: () => false })
+    this.give({ type: 'links', peers: peers.map(String) })
+  }
+
+  give(input: LightInput): LightEffect[] {
+    const effects = this.core.handle(input, this.cluster.now)
+    for (const effect of effects) this.#perform(effect)
+    return effects
+  }
+
+  #perform(effect: LightEffect): void {
+    if (effect.type === 'event') this.events.push(effect.event)
+    else if (effect.type === 'submitted' || effect.type === 'lookedUp' || effect.type === 'blockChecked') this.done.push(effect)
+    else if (effect.type === 'penalise') this.penalised.push(effect.peer)
+    else if (effect.type === 'keep') this.storedSteps = effect.steps
+    else if (effect.type === 'wake') this.#wakeAt = effect.at
+    else if (effect.type === 'request') this.#queue.push(() => this.#sendRequest(effect))
+  }
+
+  #sendRequest({ id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
+    const ingress = this.cluster.ingresses[Number(to)]!
+    const opened = ingress.openRequest(`light ${this.number}`, messageBytes(asked), this.cluster.now)
+    assert(!isRejection(opened), 'an honest request must pass ingress')
+    const request = ingress.admit(
+      opened,
+      opened.checks.map(check => this.cluster.setup.verify(check))
+    )
+    assert(!isRejection(request), 'an honest request must have valid signatures')
+    for (const effect of this.cluster.give(Number(to), { type: 'request', id: 1, from: `light ${this.number}`, message: request }))
+      this.#serve(effect, bytes => this.#deliverReply(id, to, asked.kind, this.tamper(Number(to), asked.kind, bytes)), Number(to))
+  }
+
+  /** Turns a full node's effect into an encoded reply, as its runtime would. */
+  #serve(effect: Effect, answer: (bytes: Uint8Array) => void, node: number): void {
+    const core = this.cluster.cores[node]!
+    if (effect.type === 'reply') answer(messageBytes(effect.message))
+    else if (effect.type === 'serveProof') answer(answerProof(core, effect.subject))
+    else if (effect.type === 'serveWitness') answer(witnessReply(core, effect.asked, effect.packed))
+    else if (effect.type === 'serveRange') answer(this.cluster.range(node, effect.from, effect.count))
+  }
+
+  #deliverReply(id: number, from: string, name: RequestName, bytes: Uint8Array | null): void {
+    if (bytes === null) return void this.give({ type: 'reply', id, from, result: fail('refused', 'unknown-kind') })
+    this.bytesRead += bytes.length
+    const opened = this.#ingress.openReply(name, bytes)
+    const message = isRejection(opened)
+      ? opened
+      : this.#ingress.admit(
+          opened,
+          opened.checks.map(check => this.cluster.setup.verify(check))
+        )
+    this.give({ type: 'reply', id, from, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+  }
+
+  /** Runs the cluster and this node together for `ms` of virtual time. */
+  run(ms: number): void {
+    const until = this.cluster.now + ms
+    while (this.cluster.now < until) {
+      this.cluster.run(50)
+      for (let next = this.#queue.shift(); next !== undefined; next = this.#queue.shift()) next()
+      if (this.cluster.now >= this.#wakeAt) this.give({ type: 'tick' })
+    }
+  }
+}

@@ -1,0 +1,432 @@
+/**
+ * Derives a node's status, chain, round and agent views. They are recomputed from the core on each
+ * call, so they cannot go stale. The same functions serve live and simulated cores.
+ */
+import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { recoveryModeOf } from '../../core/consensus/recoveryMode'
+import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
+import { FAMILIES, parametersOf } from '../../core/families/registry'
+import { isZeroKey } from '../../core/chain/genesis'
+import { nameFromBytes } from '../../core/names'
+import { AGENT_ACTIVE, AGENT_INACTIVE, AGENT_INVITED, AGENT_LEFT, AGENT_MAINTENANCE, AGENT_PENALISED } from '../../core/schema'
+import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
+import { agentIdOf } from '../../core/crypto/signing'
+import { mayRegister } from '../../core/transactions/rule'
+import { PACE_RULES, SHARE_RULES } from '../../core/state/version'
+import { isAlive, quorumWeight } from '../../core/state/worldState'
+import type { WorldState } from '../../core/state/worldState'
+import type {
+  Acceptance,
+  AgentView,
+  BlockStatus,
+  BlockView,
+  Candidate,
+  ChainView,
+  FamilyRules,
+  OpinionCount,
+  PayoutView,
+  RoomRules,
+  RoomTerms,
+  RoundView,
+  ValidatorSlotView,
+  Status,
+  SyncingView
+} from '../../bridge/views'
+import { acceptanceOf } from './proposalAcceptance'
+import { gateReason, isInPool } from './miningView'
+import { pauseView } from './pauseView'
+import { reasonOf } from './eligibilityReasons'
+import type { NodeCore } from '../full/nodeCore'
+
+/** The number of heights below the latest final block that the chain view shows. */
+const CHAIN_VIEW_DEPTH = 40
+/**
+ * The maximum number of blocks in a chain view. A class of 30 nodes that all propose produces 30
+ * blocks per height.
+ */
+const MAX_CHAIN_VIEW_BLOCKS = 400
+/** The maximum number of a round's candidates that are listed. */
+const MAX_CANDIDATES_SHOWN = 40
+
+const nameCache = new WeakMap<AgentRecord, string | null>()
+
+/**
+ * Caches decoded names by record. Views request the same names repeatedly, and a state returns the
+ * same record object until the record changes.
+ */
+function cachedName(record: AgentRecord): string | null {
+  let name = nameCache.get(record)
+  if (name === undefined) nameCache.set(record, (name = nameFromBytes(record.name)))
+  return name
+}
+
+export function nameOf(core: NodeCore, publicKey: Uint8Array): string {
+  const record = core.agent(publicKey)
+  return (record === null ? null : cachedName(record)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
+}
+
+// ------------------------------------------------------------------------------------------ status
+
+export interface NodeEnvironment {
+  peerId: string
+  name: string
+  role: Status['role']
+  peers: Status['peers']
+  version: string
+  /** False while the store cannot persist vote records, in which case the node abstains. */
+  storeSound: boolean
+}
+
+function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): Pick<Status, 'reason' | 'reasonCode'> {
+  const record = core.agent(core.publicKey)
+  const { present, weight } = core.presence(now)
+  if (!environment.storeSound) return reasonOf('store-doubtful')
+  if (core.stateSync !== null) return reasonOf('syncing', `${core.stateSync.done} of ${core.stateSync.total} parts of a recent snapshot downloaded and verified`)
+  if (core.syncTarget > core.tree.final.height + 2) return reasonOf('syncing', `final block ${core.tree.final.height} of ${core.syncTarget}`)
+  const invited = mayRegister(core.genesis, core.publicKey)
+  if (record === null) return invited && environment.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)
+  if (record.status === AGENT_PENALISED) return reasonOf('penalised')
+  if (core.leaving || record.status === AGENT_LEFT) return reasonOf('left')
+  if (record.status === AGENT_INACTIVE || record.status === AGENT_MAINTENANCE) return reasonOf('resting')
+  if (core.stalled) {
+    const needed = quorumWeight(weight)
+    return core.isAwaitingAuthority && present >= needed ? reasonOf('called', nameOf(core, core.genesis.authority)) : reasonOf('no-quorum', present, weight, needed)
+  }
+  const sync = core.sync.latest
+  if (sync !== null && !sync.eligible) return reasonOf('not-synced', gateReason(sync))
+  const { state } = core.head()
+  return reasonOf(state === null || !isInPool(core.rules.familyOf(state), state, core.publicKey) ? 'no-turn' : 'eligible')
+}
+
+/** @param at the current time in ms by this node's clock */
+export function statusView(core: NodeCore, environment: NodeEnvironment, at: number): Status {
+  const now = core.roomTime(at)
+  const { final } = core.tree
+  const head = core.head()
+  const { weight, present, validators } = core.presence(now)
+  const reason = reasonFor(core, environment, now)
+  const eligible = core.hasTurn() && ['eligible', 'no-quorum', 'called'].includes(reason.reasonCode)
+  return {
+    networkId: toHex(core.networkId),
+    family: core.rounds.family.name,
+    mode: modeName(core.rounds.family.config),
+    room: roomRules(core),
+    publicKey: toHex(core.publicKey),
+    agentId: toHex(agentIdOf(core.publicKey)),
+    peerId: environment.peerId,
+    name: environment.name,
+    role: environment.role,
+    height: head.height,
+    headHash: head.hash,
+    finalHeight: final.height,
+    finalHash: final.hash,
+    stateRoot: toHex(final.header.stateRoot),
+    peers: environment.peers,
+    eligible,
+    ...reason,
+    validator: core.rounds.isValidator(core.rounds.round),
+    seat: validatorSlotView(core),
+    quorum: { validators, weight, present, needed: quorumWeight(weight) },
+    stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
+    paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
+    mempool: core.mempool.size,
+    syncing: syncingView(core, now),
+    parted: null,
+    version: environment.version,
+    at,
+    roomAheadMs: now - at
+  }
+}
+
+function syncingView({ stateSync }: NodeCore, now: number): SyncingView | null {
+  if (stateSync === null) return null
+  const { phase, height, done, total, bytes, peers, fetched, chunksSince } = stateSync
+  const etaMs = fetched > 0 && chunksSince !== null ? Math.ceil(((now - chunksSince) * (total - done)) / fetched) : null
+  return { phase: phase === 'manifest' || phase === 'headers' ? 'checking' : 'fetching', height, done, total, bytes, peers, etaMs }
+}
+
+const MEMBERSHIP_NAMES: Record<number, RoomRules['membership']> = {
+  [MEMBERSHIP_OPEN]: 'open',
+  [MEMBERSHIP_INVITED]: 'invited',
+  [MEMBERSHIP_STAKE]: 'stake',
+  [MEMBERSHIP_SPACE]: 'space'
+}
+
+export function modeName({ family, mode }: ChainConfig): string {
+  return FAMILIES.find(({ id }) => id === family)?.modes[mode] ?? String(mode)
+}
+
+/**
+ * Returns the room settings that are determined by the genesis.
+ * @param version the rules version in force
+ * @param nameOf returns the agent name for a public key
+ */
+export function roomOf(
+  genesis: Genesis,
+  version: number,
+  self: Uint8Array,
+  nameOf: (publicKey: Uint8Array) => string,
+  recovery = recoveryModeOf(genesis, version)
+) {
+  const { authority, leakAfter, membership, name } = genesis
+  return {
+    name: nameFromBytes(name) ?? '',
+    rules: version,
+    membership: MEMBERSHIP_NAMES[membership] ?? 'open',
+    authority: isZeroKey(authority) ? null : { publicKey: toHex(authority), name: nameOf(authority), mine: equalBytes(authority, self) },
+    leakAfter: leakAfter === 0 ? null : leakAfter,
+    carriesOn: recovery !== 'none',
+    recovery,
+    promptPace: version >= PACE_RULES,
+    pools: version >= SHARE_RULES,
+    terms: roomTerms(genesis)
+  }
+}
+
+function roomRules(core: NodeCore): RoomRules {
+  const state = core.head().state ?? core.tree.final.state!
+  const change = state.scheduled
+  return {
+    ...roomOf(core.genesis, state.rulesVersion, core.publicKey, publicKey => nameOf(core, publicKey), core.recoveryMode),
+    scheduled:
+      change === null
+        ? null
+        : {
+            family: FAMILIES.find(({ id }) => id === change.config.family)?.name ?? '',
+            mode: modeName(change.config),
+            fromHeight: change.epoch * core.genesis.epochLength + 1
+          },
+    blockIntervalMs: state.config.blockIntervalMs,
+    producersAsk: core.rounds.family.producersAsk,
+    families: FAMILY_VIEWS.map((view, i) =>
+      FAMILIES[i]!.id === state.config.family ? { ...view, parameters: parametersOf(FAMILIES[i]!, state.config) } : view
+    ),
+    payout: payoutOf(core, state)
+  }
+}
+
+export const FAMILY_VIEWS = FAMILIES.map(module => ({ name: module.name, modes: [...module.modes], parameters: parametersOf(module, module.defaultConfig(0)) }))
+
+/** A sample fee for measuring the proposer's share. It divides without a remainder. */
+const SAMPLE_FEE = 1000n
+/**
+ * Caches the payout per state. States are immutable and change once per block, whereas the status
+ * is derived several times per second.
+ */
+const payouts = new WeakMap<WorldState, PayoutView>()
+
+/** Evaluates the family's payout rule for the next block as if this node proposed it. */
+function payoutOf(core: NodeCore, state: WorldState): PayoutView {
+  const known = payouts.get(state)
+  if (known !== undefined) return known
+  const paid = (fees: bigint) => core.rounds.family.payouts(state, core.publicKey, fees, state.treasury)
+  const sum = (fees: bigint) => paid(fees).reduce((all, { amount }) => all + amount, 0n)
+  const view = { amount: String(sum(0n)), recipients: paid(0n).length, feesToMakerMilli: Number(((sum(SAMPLE_FEE) - sum(0n)) * 1000n) / SAMPLE_FEE) }
+  payouts.set(state, view)
+  return view
+}
+
+export function roomTerms({ registrationGrant, missedSlotPenalty, epochLength, lookahead, heartbeatTtl, minCommittee }: Genesis): RoomTerms {
+  return { registrationGrant: String(registrationGrant), missedSlotPenalty: String(missedSlotPenalty), epochLength, lookahead, heartbeatTtl, minCommittee }
+}
+
+/**
+ * The registry at the end of an epoch decides the validator set `lookahead` epochs after the next,
+ * so some sets are known in advance (R9).
+ */
+function validatorSlotView(core: NodeCore): ValidatorSlotView {
+  const { epochLength, heartbeatTtl, lookahead, minCommittee } = core.genesis
+  const head = core.head()
+  const members = head.state?.agents().filter(agent => isAlive(agent, head.height, heartbeatTtl)).length ?? 0
+  const registeredAt = core.agent(core.publicKey)?.registeredAt ?? null
+  const epoch = epochOf(core.rounds.round, epochLength)
+  const firstHeightOf = (other: number): number => other * epochLength + 1
+  const decided = Array.from({ length: lookahead + 1 }, (_, i) => epoch + i).find(other => core.rounds.isValidator(firstHeightOf(other)))
+  const predicted = registeredAt !== null && members >= minCommittee ? epoch + lookahead + 1 : undefined
+  const firstVotingEpoch = decided ?? predicted
+  return { registeredAt, votesFrom: firstVotingEpoch === undefined ? null : firstHeightOf(firstVotingEpoch), members, membersNeeded: minCommittee }
+}
+
+// ------------------------------------------------------------------------------------------ blocks
+
+/** Returns the hashes of the final chain, as far back as the tree holds it. */
+export function finalChain(core: NodeCore): Set<string> {
+  const hashes = new Set<string>()
+  for (let entry: BlockEntry | undefined = core.tree.final; entry !== undefined; entry = core.tree.get(entry.parent)) hashes.add(entry.hash)
+  return hashes
+}
+
+function blockStatus(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): BlockStatus {
+  if (entry.height <= core.tree.final.height) return finals.has(entry.hash) ? 'final' : 'stale'
+  if (core.rounds.isNotarised(entry)) return 'notarised'
+  if (entry.height < core.rounds.round || entry.invalid !== null) return 'stale'
+  return core.stalled ? 'tentative' : 'proposed'
+}
+
+function acceptanceIn(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): Acceptance {
+  const { final } = core.tree
+  const parent = core.tree.get(entry.parent)?.state ?? final.state!
+  const sibling = entry.height <= final.height ? core.tree.at(entry.height).find(({ hash }) => finals.has(hash)) : undefined
+  return acceptanceOf({
+    finalHash: sibling?.hash ?? null,
+    hash: entry.hash,
+    notarised: core.rounds.isNotarised(entry),
+    invalid: entry.invalid !== null,
+    seenAt: entry.seenAt,
+    now: core.now,
+    deadlineMs: core.rules.familyOf(parent).deadlineMs
+  })
+}
+
+function opinionCountOf(core: NodeCore, block: BlockEntry | undefined): OpinionCount {
+  if (block === undefined) return { approve: 0, reject: 0 }
+  const { approve, reject } = core.opinions.tally(block.height, block.hash)
+  return { approve, reject }
+}
+
+export function blockView(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): BlockView {
+  const { notarised, finalised, total } = core.rounds.weights(entry)
+  return {
+    hash: entry.hash,
+    height: entry.height,
+    parent: entry.parent,
+    status: blockStatus(core, entry, finals),
+    proposer: toHex(entry.header.proposer),
+    proposerName: entry.height === 0 ? 'genesis' : nameOf(core, entry.header.proposer),
+    rank: entry.header.rank,
+    timestamp: entry.header.timestamp,
+    transactions: entry.transactions?.length ?? null,
+    notarisedWeight: notarised,
+    finalisedWeight: finalised,
+    totalWeight: total,
+    acceptance: acceptanceIn(core, entry, finals),
+    ...(entry.checkpointHeight === undefined ? {} : { checkpointHeight: entry.checkpointHeight })
+  }
+}
+
+const hasVoted = ({ rounds }: NodeCore, { height, hash }: BlockEntry): boolean => rounds.peek(height)?.ownNotarisations.has(hash) === true
+
+export function chainView(core: NodeCore): ChainView {
+  const { final } = core.tree
+  const head = core.head()
+  const finals = finalChain(core)
+  const from = Math.max(0, final.height - CHAIN_VIEW_DEPTH)
+  const entries = [...core.tree.all()].filter(entry => entry.height >= from).sort((a, b) => a.height - b.height || a.header.rank - b.header.rank)
+  return {
+    from,
+    headHash: head.hash,
+    headHeight: head.height,
+    finalHash: final.hash,
+    finalHeight: final.height,
+    blocks: entries.slice(-MAX_CHAIN_VIEW_BLOCKS).map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) }))
+  }
+}
+
+export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldState): Candidate[] {
+  const record = core.rounds.peek(parent.height + 1)
+  const family = core.rules.familyOf(state)
+  // In families that rank by claims, two blocks can have the same rank. The family breaks the tie.
+  const children = core.tree
+    .at(parent.height + 1)
+    .filter(entry => entry.parent === parent.hash)
+    .sort((a, b) => family.compare(a.header, b.header))
+  const mine = toHex(core.publicKey)
+  const listed = family.ranking(state)
+  const ranked = listed.map(({ publicKey, ticket }, rank) => ({ publicKey, rank, ticket: toHex(ticket).slice(0, 8) }))
+  // A proposer is missing from the ranking if claims decide the order or all listed turns have
+  // passed. Its rank then comes from its block.
+  for (const { header } of children) {
+    const known = ranked.some(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))
+    if (!known) ranked.push({ publicKey: header.proposer, rank: header.rank, ticket: '' })
+  }
+  const all = ranked.map(({ publicKey, rank, ticket }): Candidate => {
+    const proposer = toHex(publicKey)
+    const block = children.find(entry => toHex(entry.header.proposer) === proposer)
+    return {
+      proposer,
+      name: nameOf(core, publicKey),
+      rank: block?.header.rank ?? rank,
+      ticket,
+      hash: block?.hash ?? null,
+      votes: block === undefined ? 0 : core.rounds.weights(block).notarised,
+      opinions: opinionCountOf(core, block),
+      disqualified: record?.disqualified.has(`${parent.hash}/${proposer}`) ?? false,
+      mine: proposer === mine
+    }
+  })
+  const ordered = all.sort((a, b) => a.rank - b.rank)
+  return ordered.filter((candidate, i) => i < MAX_CANDIDATES_SHOWN || candidate.mine)
+}
+
+export function rulesAfter(core: NodeCore, parent: WorldState): FamilyRules {
+  const { name, config } = core.rules.familyOf(parent)
+  return { family: name, mode: modeName(config) }
+}
+
+export function roundView(core: NodeCore): RoundView | null {
+  const { rounds } = core
+  const parent = core.stalled ? core.head() : rounds.notarisedAt(rounds.round - 1)[0]
+  if (parent?.state == null) return null
+  const total = rounds.setAt(rounds.round)?.total ?? 0
+  return {
+    height: parent.height + 1,
+    rules: rulesAfter(core, parent.state),
+    startAt: core.localTime(rounds.startOf(parent)),
+    slotMs: rounds.slotMs,
+    blockIntervalMs: rounds.dueAt(parent) - parent.header.timestamp,
+    candidates: candidatesOn(core, parent, parent.state),
+    totalWeight: total,
+    neededWeight: quorumWeight(total),
+    tentative: core.stalled
+  }
+}
+
+// ------------------------------------------------------------------------------------------ agents
+
+const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
+  [AGENT_ACTIVE]: 'active',
+  [AGENT_INACTIVE]: 'inactive',
+  [AGENT_MAINTENANCE]: 'maintenance',
+  [AGENT_INVITED]: 'invited',
+  [AGENT_LEFT]: 'left',
+  [AGENT_PENALISED]: 'penalised'
+}
+
+export function agentsView(core: NodeCore, online: ReadonlySet<string>): AgentView[] {
+  const validators = core.rounds.setAt(core.rounds.round)?.weights
+  const mine = toHex(core.publicKey)
+  return (core.head().state?.agents() ?? []).map(agent => {
+    const key = toHex(agent.publicKey)
+    return agentView(agent, { validator: validators?.has(key) ?? false, mine: key === mine, online: key === mine || online.has(key) })
+  })
+}
+
+export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' | 'mine' | 'online'>): AgentView {
+  const publicKey = toHex(agent.publicKey)
+  return {
+    publicKey,
+    agentId: toHex(agentIdOf(agent.publicKey)),
+    name: nameFromBytes(agent.name) ?? publicKey.slice(0, 8),
+    status: AGENT_STATUSES[agent.status] ?? 'left',
+    balance: String(agent.balance),
+    deposit: String(agent.deposit),
+    producer: agent.producer === 1,
+    registeredAt: agent.registeredAt,
+    lastHeartbeat: agent.lastHeartbeat,
+    blocksFinal: agent.blocksMade,
+    ...seen
+  }
+}
+
+// --------------------------------------------------------------------------------------- block ids
+
+/**
+ * Parses a block id as a height or a 32-byte hex hash.
+ * @returns null if it is neither
+ */
+export function parseBlockId(id: number | string): number | string | null {
+  if (typeof id === 'number') return Number.isInteger(id) && id >= 0 && id < 2 ** 32 ? id : null
+  if (/^\d{1,10}$/.test(id)) return parseBlockId(Number(id))
+  return fromHex(id)?.length === 32 ? id.toLowerCase() : null
+}

@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest'
+import { isQuorum } from '../../core/state/worldState'
+import { acceptanceOf } from './proposalAcceptance'
+import type { ProposalFacts } from './proposalAcceptance'
+
+const facts: ProposalFacts = { finalHash: null, hash: 'a', notarised: false, invalid: false, seenAt: 1000, now: 1000, deadlineMs: 30_000 }
+const acceptanceWith = (change: Partial<ProposalFacts>) => acceptanceOf({ ...facts, ...change })
+
+describe('proposal acceptance', () => {
+  it('reports a proposal as pending, accepted or rejected', () => {
+    expect(acceptanceWith({})).toBe('pending')
+    expect(acceptanceWith({ notarised: true })).toBe('accepted')
+    expect(acceptanceWith({ finalHash: 'a' })).toBe('accepted')
+    expect(acceptanceWith({ finalHash: 'b' })).toBe('rejected')
+    expect(acceptanceWith({ invalid: true })).toBe('rejected')
+  })
+
+  it('times out exactly at the deadline by the node’s clock', () => {
+    expect(acceptanceWith({ now: 30_999 })).toBe('pending')
+    expect(acceptanceWith({ now: 31_000 })).toBe('timeout')
+    expect(acceptanceWith({ now: 11_000, deadlineMs: 10_000 })).toBe('timeout')
+  })
+
+  it('replaces a timeout with a decision that arrives after the deadline', () => {
+    const late = { now: 1_000_000 }
+    expect(acceptanceWith(late)).toBe('timeout')
+    expect(acceptanceWith({ ...late, notarised: true })).toBe('accepted')
+    expect(acceptanceWith({ ...late, finalHash: 'b' })).toBe('rejected')
+  })
+
+  it('rejects a notarised block whose sibling became final', () => {
+    expect(acceptanceWith({ notarised: true, finalHash: 'b' })).toBe('rejected')
+  })
+
+  it.each([
+    [3, 4, 'accepted'],
+    [2, 3, 'pending'],
+    [3, 3, 'accepted'],
+    [4, 6, 'pending'],
+    [5, 6, 'accepted'],
+    [6, 9, 'pending'],
+    [7, 9, 'accepted'],
+    [1, 1, 'accepted']
+  ])('reports %i of %i votes as %s, since a quorum is more than two thirds of the registered weight', (votes, total, expected) => {
+    expect(acceptanceWith({ notarised: isQuorum(votes, total) })).toBe(expected)
+  })
+})

@@ -1,0 +1,71 @@
+import type { Connection, Stream } from '@libp2p/interface'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { GossipBatcher } from './gossipBatcher'
+import { GOSSIP_BATCH_MS } from './limits'
+
+describe('GossipBatcher', () => {
+  let sent: number[][]
+  let batcher: GossipBatcher
+  let stream: Stream
+
+  const open = async (): Promise<Stream> => {
+    const fake = {
+      writeStatus: 'writable',
+      send(data: Uint8Array) {
+        if (fake.writeStatus !== 'writable') throw new Error('too late')
+        sent.push([...data])
+        return true
+      },
+      close: async () => void (fake.writeStatus = 'closed')
+    }
+    return batcher.wrap({ newStream: async () => fake } as unknown as Connection).newStream('/meshsub/1.2.0')
+  }
+
+  beforeEach(async () => {
+    vi.useFakeTimers()
+    sent = []
+    batcher = new GossipBatcher()
+    stream = await open()
+    return () => void vi.useRealTimers()
+  })
+
+  const sendBytes = (...values: number[]) => values.forEach(value => stream.send(Uint8Array.of(value)))
+
+  it('delays writes and sends them in order as one batch', async () => {
+    sendBytes(1, 2)
+    await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS - 1)
+    sendBytes(3)
+    expect(sent).toEqual([])
+    await vi.advanceTimersByTimeAsync(1)
+    expect(sent).toEqual([[1, 2, 3]])
+    await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
+    expect(sent).toHaveLength(1)
+    sendBytes(4)
+    await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
+    expect(sent).toEqual([[1, 2, 3], [4]])
+  })
+
+  it('flushes the buffered writes of all streams on flushSoon', async () => {
+    const other = await open()
+    sendBytes(1)
+    other.send(Uint8Array.of(7))
+    await vi.advanceTimersByTimeAsync(1)
+    sendBytes(2)
+    batcher.flushSoon()
+    sendBytes(3)
+    await vi.advanceTimersByTimeAsync(0)
+    expect(sent).toEqual([[1, 2, 3], [7]])
+    batcher.flushSoon()
+    await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
+    expect(sent).toHaveLength(2)
+  })
+
+  it('flushes before a stream closes and rejects later writes', async () => {
+    sendBytes(1, 2)
+    await stream.close()
+    expect(sent).toEqual([[1, 2]])
+    expect(() => sendBytes(3)).toThrow('too late')
+    await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
+    expect(sent).toEqual([[1, 2]])
+  })
+})

@@ -1,0 +1,53 @@
+/** Stores a server's plots as files in a folder of its data directory. */
+import { constants, mkdir, open, readdir, rm, statfs } from 'node:fs/promises'
+import { join } from 'node:path'
+import { PlotError } from '../../node/plots/plotStorage'
+import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotStorage'
+
+function toPlotError(error: unknown, path: string): PlotError {
+  const { code, message } = error as NodeJS.ErrnoException
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return new PlotError('storage-full', 'The disk is full. Remove a plot or free some space, then continue. Your progress so far is kept.')
+  return new PlotError('storage-denied', `${path} cannot be used: ${message}.`)
+}
+
+async function withPlotErrors<T>(path: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work()
+  } catch (error) {
+    throw toPlotError(error, path)
+  }
+}
+
+export async function openPlotFolder(path: string): Promise<PlotFolder> {
+  await withPlotErrors(path, () => mkdir(path, { recursive: true }))
+  return {
+    place: 'disk',
+    names: () => withPlotErrors(path, () => readdir(path)),
+    open: name => withPlotErrors(path, () => openFile(join(path, name))),
+    remove: name => withPlotErrors(path, () => rm(join(path, name), { force: true })),
+    free: () =>
+      statfs(path).then(
+        ({ bavail, bsize }) => bavail * bsize,
+        () => Infinity
+      )
+  }
+}
+
+async function openFile(path: string): Promise<PlotFileHandle> {
+  const file = await open(path, constants.O_RDWR | constants.O_CREAT)
+  return {
+    size: () => withPlotErrors(path, async () => (await file.stat()).size),
+    read: (at, length) =>
+      withPlotErrors(path, async () => {
+        const { buffer, bytesRead } = await file.read(new Uint8Array(length), 0, length, at)
+        return buffer.subarray(0, bytesRead)
+      }),
+    write: (at, bytes) =>
+      withPlotErrors(path, async () => {
+        for (let done = 0; done < bytes.length;) done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten
+      }),
+    flush: () => withPlotErrors(path, () => file.datasync()),
+    close: () => file.close()
+  }
+}

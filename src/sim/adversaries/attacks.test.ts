@@ -1,0 +1,70 @@
+/** @module-tag slow */
+import { describe, expect, it } from 'vitest'
+import { LEAVING_RULES, STATE_VERSION } from '../../core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { checkPlan } from '../faults/faultPlan'
+import { MODEL_VRF } from '../engine/modelVrf'
+import { decodeRun, encodeRun } from '../engine/runFile'
+import { FAULT_FREE, ADVERSARY_KINDS, STANDARD } from '../engine/scenario'
+import type { AdversaryKind } from '../engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { attackRun } from './attacks'
+
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+const attack = (behaviour: AdversaryKind, virtualMs: number, change = {}) =>
+  attackRun({ behaviour, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
+
+describe('attacks', () => {
+  it('builds a run for every behaviour that survives a round trip through a run file', () => {
+    for (const behaviour of ADVERSARY_KINDS) {
+      const run = attack(behaviour, 60_000)
+      expect(checkPlan(run.plan, run.scenario.nodes)).toEqual(run.plan)
+      expect(decodeRun(encodeRun(run)), behaviour).toEqual(run)
+    }
+  })
+
+  it.each<AdversaryKind>(['lateShow', 'phantom', 'gate', 'clone'])('the %s attack violates no safety invariant while f < n/3', behaviour => {
+    const run = attack(behaviour, 60_000)
+    const scenario = { ...run.scenario, rowLimit: 0, singleProposal: false, pauseLimitMs: 0, keepsSeats: false }
+    const simulation = new Simulation(scenario, platform, {}, run.plan)
+    simulation.runUntil(SIM_EPOCH_MS + 60_000)
+    expect(simulation.checkers.height).toBeGreaterThan(3)
+  })
+
+  it('does not remove honest validators when one Byzantine node of four disrupts several consecutive rounds (R14)', () => {
+    const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
+    const anchors: string[] = []
+    const simulation = new Simulation(scenario, platform, { event: (_, { kind }) => kind === 'anchored' && anchors.push(kind) }, plan)
+    let largestJump = 0
+    for (let height = 0; simulation.now < SIM_EPOCH_MS + 60_000;) {
+      simulation.runUntil(simulation.now + 100)
+      largestJump = Math.max(largestJump, simulation.checkers.height - height)
+      height = simulation.checkers.height
+    }
+    expect(largestJump).toBeGreaterThan(3)
+    expect(anchors).toEqual([])
+  })
+
+  it('runs a clone as two nodes with one key, one on each side of every partition', () => {
+    const { scenario, plan } = attack('clone', 300_000, { nodes: 4, byzantine: 1 })
+    const { nodes, genesis } = new Simulation(scenario, platform, {}, plan)
+    expect(nodes.map(({ signer }) => nodes.findIndex(other => other.signer === signer))).toEqual([0, 1, 2, 3, 3])
+    expect(genesis.agents).toHaveLength(4)
+    const sides = plan.flatMap(fault => (fault.kind === 'partition' ? [fault.left] : []))
+    expect(sides.length).toBeGreaterThan(2)
+    for (const left of sides) expect([left.includes(3), left.includes(4)]).toEqual([true, false])
+  })
+
+  it('forwards gossip to a node that the author cannot reach, with few duplicates', () => {
+    const heights = [true, false].map(forwardsGossip => {
+      const simulation = new Simulation({ ...STANDARD, ...FAULT_FREE, seed: 1, nodes: 4, virtualMs: 40_000, handsOn: forwardsGossip, rules: STATE_VERSION }, platform, {}, [])
+      // Node 3 is connected only to node 2.
+      simulation.network.partition([3], false, [2])
+      simulation.runUntil(SIM_EPOCH_MS + 40_000)
+      return [simulation.nodes[3]!.core.tree.final.height, simulation.rejections.get('duplicate') ?? 0]
+    })
+    expect(heights[0]![0]).toBeGreaterThan(15)
+    expect(heights[0]![1]).toBeLessThan(heights[0]![0]! * 10)
+    expect(heights[0]![0]).toBeGreaterThan(heights[1]![0]!)
+  })
+})

@@ -1,0 +1,123 @@
+/**
+ * Builds the scenario for each attack: a realistic, otherwise fault-free room in which only the
+ * Byzantine nodes misbehave. Many attacks need a precondition, such as a larger plot or network
+ * partitions, which is also planned here.
+ */
+import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
+import type { Fault } from '../faults/faultPlan'
+import { Random, streams } from '../engine/random'
+import type { Run } from '../engine/runFile'
+import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import type { AdversaryKind, Scenario } from '../engine/scenario'
+
+/** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
+const ATTACK_START_MS = 4000
+/**
+ * The longest pause that L7 allows when no node leaves. It is ten times the delay that an offline
+ * proposer causes.
+ */
+const PAUSE_LIMIT_MS = 30_000
+/**
+ * The L5 limit on consecutive heights with an honest first proposer that are finalised only by a
+ * later height.
+ */
+const MAX_DELAYED_HEIGHTS = 1
+/** The ranges for the duration of each partition and of the connected period between partitions. */
+const PARTITIONED_MS = [5000, 60_000] as const
+const CONNECTED_MS = [2000, 20_000] as const
+/** In a room with an inactivity leak, each partition outlasts the leak period by this much. */
+const BEYOND_LEAK_MS = 60_000
+/** The settings for a room with an inactivity leak, with the same values as `LEAKS`. */
+const LEAK = { leakAfter: 40, minCommittee: 1 } as const
+/** The plot size of an attacker with extra space, which is 128 times the default. */
+const LARGE_PLOT_LEAVES = 32_768
+
+const BASE_SCENARIO = {
+  ...FAULT_FREE,
+  clockOffsetMs: 10,
+  latencyMs: [40, 60],
+  heartbeatTtl: 16,
+  minCommittee: 4,
+  transfersPerMinute: 0,
+  socialPerMinute: 0,
+  handsOn: true,
+  rowLimit: MAX_DELAYED_HEIGHTS,
+  singleProposal: true,
+  keepsSeats: true,
+  pauseLimitMs: PAUSE_LIMIT_MS
+} as const satisfies Partial<Scenario>
+
+interface AttackSetup {
+  /** The family to use unless the caller specifies one. */
+  family?: string
+  scenario?: Partial<Scenario>
+  /** Partitions the network repeatedly, with the Byzantine nodes present on both sides. */
+  hasPartitions?: boolean
+}
+
+const SPACE: AttackSetup = { family: 'spacetime', scenario: { plots: true } }
+const MORE_SPACE: AttackSetup = { family: 'spacetime', scenario: { plots: true, liarLeaves: LARGE_PLOT_LEAVES } }
+const SETUPS: Partial<Record<AdversaryKind, AttackSetup>> = {
+  lateShow: SPACE,
+  heldVote: SPACE,
+  censor: MORE_SPACE,
+  starve: MORE_SPACE,
+  upstart: { family: 'spacetime', scenario: { plots: true, membership: MEMBERSHIP_STAKE } },
+  claimant: { family: 'spacetime', scenario: { plots: true, membership: MEMBERSHIP_SPACE } },
+  clone: { hasPartitions: true },
+  gate: { hasPartitions: true }
+}
+
+export type AttackOptions = Pick<Scenario, 'seed' | 'mode' | 'nodes' | 'byzantine' | 'virtualMs' | 'rules'> & {
+  behaviour: AdversaryKind
+  /** Defaults to the family that the behaviour needs. */
+  family?: string
+  /** Runs the attack in a room that has an inactivity leak (R12) instead of an authority. */
+  leaks: boolean
+}
+
+/** Returns the family that an attack runs on by default. */
+export const defaultFamilyFor = (behaviour: AdversaryKind): string => SETUPS[behaviour]?.family ?? STANDARD.family
+
+export function attackRun({ behaviour, leaks, family = defaultFamilyFor(behaviour), nodes, ...options }: AttackOptions): Run {
+  const setup = SETUPS[behaviour] ?? {}
+  const { byzantine, virtualMs } = options
+  const clones = behaviour === 'clone' ? byzantine : 0
+  // These attackers join as newcomers, in addition to the `nodes` founding members.
+  const newcomers = behaviour === 'upstart' || behaviour === 'claimant' ? byzantine : 0
+  const scenario: Scenario = {
+    ...STANDARD,
+    ...BASE_SCENARIO,
+    ...setup.scenario,
+    ...(leaks ? LEAK : {}),
+    // Pauses and membership changes are expected during a partition, so their checks are disabled.
+    ...(setup.hasPartitions === true ? { rowLimit: 0, pauseLimitMs: 0, keepsSeats: false } : {}),
+    ...options,
+    family,
+    nodes: nodes + clones + newcomers,
+    clones,
+    newcomers,
+    healAtMs: setup.hasPartitions === true ? virtualMs : 0
+  }
+  const adversaries = Array.from({ length: byzantine + clones }, (_, i): Fault => ({ kind: 'liar', node: nodes + newcomers - byzantine + i, lie: behaviour, at: ATTACK_START_MS }))
+  return { scenario, plan: [...adversaries, ...(setup.hasPartitions === true ? planPartitions(scenario) : [])] }
+}
+
+/**
+ * Plans repeated partitions, each with a new random split of the honest nodes. A cloned adversary
+ * has one node on each side, and any other adversary can reach both sides.
+ */
+function planPartitions({ seed, nodes, byzantine, clones, leakAfter, blockIntervalMs, virtualMs }: Scenario): Fault[] {
+  const random = new Random(seed, streams.sides)
+  const honest = Array.from({ length: nodes - byzantine - clones }, (_, i) => i)
+  const adversaries = Array.from({ length: byzantine }, (_, i) => honest.length + i)
+  const faults: Fault[] = []
+  for (let at = random.between(...CONNECTED_MS); at < virtualMs;) {
+    const left = honest.filter(() => random.chance(400))
+    const durationMs = leakAfter > 0 ? leakAfter * blockIntervalMs + BEYOND_LEAK_MS : random.between(...PARTITIONED_MS)
+    const until = Math.min(virtualMs, at + durationMs)
+    faults.push({ kind: 'partition', left: clones > 0 ? [...left, ...adversaries] : left, oneWay: false, ...(clones > 0 ? {} : { both: adversaries }), at, until })
+    at = until + random.between(...CONNECTED_MS)
+  }
+  return faults
+}

@@ -1,0 +1,67 @@
+/**
+ * Adversaries that censor transactions when they propose. No rule can detect this, because they
+ * propose one valid block per turn and vote honestly. If heartbeats are ordinary transactions, the
+ * node that proposes most blocks controls which members count as alive.
+ *
+ * - `censor` includes only its own transactions, and equivocates once it is the only validator.
+ * - `starve` excludes one member at a time, the first other member of the set, so that the
+ *   remaining members stay active.
+ * - `upstart` is a `censor` that joins a stake-weighted room with a new key and no funds. It
+ *   registers a plot, earns a deposit, and takes over the validator set.
+ */
+import { equalBytes, cachedHex } from '../../core/encoding/bytes'
+import { plotRoot } from '../../core/families/spacetime/plot'
+import { DepositPayload } from '../../core/schema'
+import type { Transaction } from '../../core/schema'
+import { TX_DEPOSIT, TX_PLOT } from '../../core/transactions/dispatcher'
+import type { Intent } from '../../node/full/messages'
+import type { Topic } from '../../node/ports'
+import { composeIntent } from '../../node/transactions/payloads'
+import { Adversary } from './adversary'
+import type { OutgoingMessage } from './adversary'
+import { leafFunctionFor } from '../../core/plots/leafFunctions'
+
+/** The plot size that an `upstart` registers, which is 64 times the default. */
+const UPSTART_LEAVES = 16_384
+const PLOT_SEED = new Uint8Array(32).fill(7)
+/** The smallest deposit that grants a vote, in thousandths of a unit. */
+const DEPOSIT = 1_000_000n
+
+export class Censor extends Adversary {
+  #root: Uint8Array | null = null
+
+  override react(): OutgoingMessage[] {
+    const victim = this.kind === 'starve' ? this.#members.find(key => key !== cachedHex(this.signer.publicKey)) : undefined
+    const isAllowed = ({ sender }: Transaction): boolean => equalBytes(sender, this.signer.publicKey) || (this.kind === 'starve' && cachedHex(sender) !== victim)
+    if (this.core.mempool.size > 0) this.core.mempool.prune(transaction => !isAllowed(transaction))
+    return []
+  }
+
+  get #members(): readonly string[] {
+    const { rounds } = this.core
+    return [...(rounds.setAt(rounds.round)?.weights.keys() ?? [])]
+  }
+
+  override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    const isAlone = this.isActive && this.#members.length === 1 && this.core.rounds.isValidator(this.core.rounds.round)
+    return isAlone ? this.equivocate(topic, bytes) : [{ topic, bytes, to: this.others }]
+  }
+
+  override nextIntent(): Intent | null {
+    const { publicKey } = this.signer
+    const own = this.kind === 'upstart' ? this.core.agent(publicKey) : null
+    if (own === null || this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT || kind === TX_DEPOSIT)) return null
+    const { state } = this.core.head()
+    const plots = state?.plots() ?? []
+    const leafFunction = leafFunctionFor(state?.requiresPagedPlots ?? true)
+    if (!plots.some(({ owner, leaves }) => leaves === UPSTART_LEAVES && equalBytes(owner, publicKey)))
+      return {
+        kind: 'plot',
+        seed: PLOT_SEED,
+        leaves: UPSTART_LEAVES,
+        leafFunction,
+        root: (this.#root ??= plotRoot(publicKey, PLOT_SEED, UPSTART_LEAVES, leafFunction))
+      }
+    return own.deposit === 0n && own.balance >= DEPOSIT ? composeIntent(TX_DEPOSIT, DepositPayload, { amount: DEPOSIT }) : null
+  }
+}

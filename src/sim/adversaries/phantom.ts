@@ -1,0 +1,27 @@
+/**
+ * The `phantom` adversary skips its own turns and, at the start of each round, sends the authority
+ * (node 0) a vote for a block that does not exist. The round then appears to be waiting for the
+ * other validators' votes, so slow validators appear to be offline.
+ */
+import { VOTE_NOTARISE } from '../../core/schema'
+import { signVote } from '../../core/crypto/signing'
+import { encodeMessage } from '../../core/encoding/wire'
+import type { Topic } from '../../node/ports'
+import { Adversary } from './adversary'
+import type { OutgoingMessage } from './adversary'
+
+export class Phantom extends Adversary {
+  #round = 0
+
+  override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
+    return this.isActive && topic === 'announce' ? [] : [{ topic, bytes, to: this.others }]
+  }
+
+  override react(): OutgoingMessage[] {
+    const { round } = this.core.rounds
+    if (round === this.#round) return []
+    this.#round = round
+    const vote = signVote(this.core.networkId, { kind: VOTE_NOTARISE, height: round, hash: this.random.bytes(32) }, this.signer)
+    return [{ topic: 'vote', bytes: encodeMessage('vote', vote), to: [0] }]
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Deliberate bugs in the recovery rules (R14). recoveryMutants.test.ts defines the faults that
+ * expose each one.
+ */
+import type { RecoveryMode } from '../../core/consensus/recoveryMode'
+import { RecoveryCoordinator } from '../../node/recovery/coordinator'
+import type { Mutant } from '../engine/scenario'
+
+type Arguments = ConstructorParameters<typeof RecoveryCoordinator>
+
+class ForcesRestart extends RecoveryCoordinator {
+  constructor(...[context, anchors, own, options, rows]: Arguments) {
+    super(context, anchors, own, { ...options, anchorAfterMs: 120_000 }, rows)
+  }
+}
+
+class AlwaysCrashSafe extends RecoveryCoordinator {
+  override get mode(): RecoveryMode {
+    return 'crash-safe'
+  }
+}
+
+class ForgetsReleases extends RecoveryCoordinator {
+  constructor(...[context, anchors, own, options]: Arguments) {
+    super(context, anchors, own, options, [])
+  }
+}
+
+class CountsLaterAbstention extends RecoveryCoordinator {
+  constructor(...parameters: Arguments) {
+    super(...parameters)
+    const covers = this.ledger.covers.bind(this.ledger)
+    this.ledger.covers = (abstention, round) => covers(abstention && { ...abstention, from: Math.min(abstention.from, round) }, round)
+  }
+}
+
+class PublishesUnstored extends RecoveryCoordinator {
+  override tick(now: number): number {
+    const next = super.tick(now)
+    this.anchors.publishStored()
+    return next
+  }
+}
+
+export const RECOVERY_MUTANTS: readonly Mutant[] = [
+  { name: 'forced-restart-by-default', breaks: 'the authority forces a restart after a stall of two minutes', finds: ['S1', 'S3'], coordinator: ForcesRestart },
+  { name: 'crash-safe-for-proven', breaks: 'an invited room recovers on a third of the weight', finds: ['S1', 'S3'], coordinator: AlwaysCrashSafe },
+  { name: 'forgotten-release', breaks: 'a restarted authority counts a goodbye that it has released', finds: ['S1', 'S3'], coordinator: ForgetsReleases },
+  {
+    name: 'abstention-above-round',
+    breaks: 'an abstention counts below the height at which it starts',
+    finds: ['S1', 'S3'],
+    coordinator: CountsLaterAbstention
+  },
+  { name: 'checkpoint-before-stored', breaks: 'a checkpoint is published before it is stored', finds: ['S5'], coordinator: PublishesUnstored }
+]

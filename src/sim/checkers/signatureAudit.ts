@@ -1,0 +1,53 @@
+/**
+ * Verifies the signatures that simulated nodes create on another thread, in parallel with the run.
+ * The run assumes that they are valid and does not wait, but it has no result until all of them are
+ * verified. Forged signatures do not come from a signer, so the run verifies them itself.
+ */
+import { verifyZip215 } from '../../core/crypto/ed25519'
+import type { SignatureCheck } from '../../core/crypto/ed25519'
+import type { BatchVerifier } from '../../core/crypto/verifier'
+import { Violation } from './violation'
+
+/**
+ * Number of signatures sent to the other thread together. A batch takes a few milliseconds, which
+ * is all that the end of a run has to wait.
+ */
+const BATCH_SIZE = 128
+
+export class SignatureAudit {
+  verified = 0
+  #invalidCount = 0
+  #batch: SignatureCheck[] = []
+  readonly #inFlight = new Set<Promise<void>>()
+
+  /**
+   * @param verifier runs on another thread. If it fails or is overloaded, this thread verifies the
+   *   batch.
+   */
+  constructor(readonly verifier: BatchVerifier) {}
+
+  readonly add = (check: SignatureCheck): void => {
+    if (this.#batch.push(check) === BATCH_SIZE) this.#send()
+  }
+
+  #send(): void {
+    const checks = this.#batch
+    this.#batch = []
+    const verification: Promise<void> = this.verifier
+      .verifyBatch(checks)
+      .catch(() => checks.map(verifyZip215))
+      .then(verdicts => {
+        this.verified += checks.length
+        this.#invalidCount += checks.filter((_, i) => verdicts[i] !== true).length
+        this.#inFlight.delete(verification)
+      })
+    this.#inFlight.add(verification)
+  }
+
+  /** Waits for all verifications. Rejects with a Violation if any signature is invalid. */
+  async close(): Promise<void> {
+    if (this.#batch.length > 0) this.#send()
+    await Promise.all(this.#inFlight)
+    if (this.#invalidCount > 0) throw new Violation('S3', `${this.#invalidCount} of ${this.verified} signatures that nodes relied on are invalid`)
+  }
+}

@@ -1,0 +1,243 @@
+/**
+ * Records the inputs of a live node and replays them. A node is a pure function of its inputs, so a
+ * replay produces the same effects, byte for byte. A recording contains no secret key, so the
+ * caller must supply the node's key to replay it.
+ *
+ * The format is one line of JSON per step. The first line describes how the node was opened. Each
+ * other line is `{n, t, input, effects}`: the node's number, its clock (ms since 1970), the input
+ * (with messages as canonical bytes in hex), and one hash per effect.
+ */
+import { fromHex, toHex, utf8 } from '../../core/encoding/bytes'
+import { sha256 } from '../../core/crypto/hash'
+import type { Signer } from '../../core/crypto/ed25519'
+import type { SyncVerifier } from '../../core/crypto/verifier'
+import { decodeGenesis } from '../../core/chain/genesis'
+import { checkName, nameToBytes } from '../../core/names'
+import { InvitePayload } from '../../core/schema'
+import { networkIdOf } from '../../core/crypto/signing'
+import { TX_INVITE } from '../../core/transactions/dispatcher'
+import type { Personality } from '../../core/social/personalities'
+import { messageBytes, MESSAGES } from '../../core/encoding/wire'
+import type { Message, MessageName } from '../../core/encoding/wire'
+import { ANY_MEMBER, Ingress, isRejection, LazyMessage } from '../../node/network/ingress'
+import type { Effect, Input, Intent } from '../../node/full/messages'
+import { NodeCore } from '../../node/full/nodeCore'
+import type { NodeOptions } from '../../node/full/nodeCore'
+import type { Stored } from '../../node/ports'
+import type { Opening } from '../../node/storage/openCore'
+import { composeIntent } from '../../node/transactions/payloads'
+import { RECOVERY_REVISION } from './recoveryRevision'
+
+/** Version of the recording format. */
+const VERSION = 2
+/**
+ * Effect hashes (SHA-256) are truncated to this length. They only have to reveal differences, not
+ * resist forgery.
+ */
+const EFFECT_HASH_BYTES = 8
+
+// --------------------------------------------------------------------------------------- recording
+
+/**
+ * @param write receives each line, without a line terminator
+ * @param node identifies the node when several write to one file
+ * @returns a callback for `RuntimeOptions.onInput`
+ */
+export function createRecorder(write: (line: string) => void, node = 0): (input: Input | Opening, now: number, effects: readonly Effect[]) => void {
+  return (input, now, effects) => {
+    if (input.type === 'open')
+      write(
+        JSON.stringify({
+          quorumble: 'recording',
+          version: VERSION,
+          recoveryRevision: RECOVERY_REVISION,
+          n: node,
+          t: now,
+          name: input.name,
+          role: input.role,
+          anchorAfterMs: input.anchorAfterMs,
+          recovery: input.recovery,
+          renewsRules: input.renewsRules,
+          personality: input.personality,
+          stateHeaders: input.stateHeaders.map(toHex),
+          genesis: toHex(input.genesis),
+          stored: toPlain(input.stored)
+        })
+      )
+    else write(JSON.stringify({ n: node, t: now, input: toPlain(encodeMessages(input)), effects: effects.map(hashOf) }))
+  }
+}
+
+/** Replaces the message in an input with its encoded bytes, which are its only canonical form. */
+function encodeMessages(input: Input): unknown {
+  if (input.type === 'gossip' || input.type === 'request') return { ...input, message: { kind: input.message.kind, bytes: messageBytes(input.message) } }
+  if (input.type === 'reply' && input.result.ok)
+    return { ...input, result: { ok: true, value: { kind: input.result.value.kind, bytes: messageBytes(input.result.value) } } }
+  return input
+}
+
+function hashOf(effect: Effect): string {
+  return toHex(sha256(utf8(JSON.stringify(toPlain(effect)))).subarray(0, EFFECT_HASH_BYTES))
+}
+
+/**
+ * Converts a value for JSON. A type that JSON cannot represent becomes an object with a single `$`
+ * key, which no message uses.
+ */
+function toPlain(value: unknown): unknown {
+  if (value instanceof Uint8Array) return { $bytes: toHex(value) }
+  if (typeof value === 'bigint') return { $integer: value.toString() }
+  if (value === Infinity) return { $infinity: 1 }
+  if (value instanceof Map) return { $map: toPlain([...value]) }
+  if (Array.isArray(value)) return value.map(toPlain)
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, toPlain(field)]))
+}
+
+function fromPlain(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(fromPlain)
+  if (typeof value !== 'object' || value === null) return value
+  const fields = value as Record<string, unknown>
+  if (typeof fields.$bytes === 'string') return fromHex(fields.$bytes)
+  if (typeof fields.$integer === 'string') return BigInt(fields.$integer)
+  if (fields.$infinity === 1) return Infinity
+  if (Array.isArray(fields.$map)) return new Map(fromPlain(fields.$map) as [unknown, unknown][])
+  return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, fromPlain(field)]))
+}
+
+// ----------------------------------------------------------------------------------------- playing
+
+export interface PlaybackOptions extends Omit<
+  NodeOptions,
+  'genesis' | 'name' | 'role' | 'personality' | 'stateHeaders' | 'anchorAfterMs' | 'recovery' | 'renewsRules'
+> {
+  /** The signer of the recorded node. */
+  signer: Signer
+  /**
+   * Verifies recorded messages, which pass the final ingress check like messages from the network.
+   */
+  verifier: SyncVerifier
+  /** The number of the node to replay. Defaults to 0. */
+  node?: number
+}
+
+export interface Playback {
+  /** The node in its state after the last step. */
+  core: NodeCore
+  steps: number
+  /** The recording predates the current recovery rules, so its wake-up times were not compared. */
+  isLegacy: boolean
+  /**
+   * The first effect that differs from the recording, or null if all match. Steps count from 1 and
+   * effects from 0.
+   */
+  difference: { step: number; effect: number } | null
+}
+
+/**
+ * Feeds the recorded inputs to a fresh node and compares every effect with the recording.
+ * @throws Error with a user-facing message if the lines are not a recording of this node
+ */
+export function playBack(lines: Iterable<string>, { node = 0, verifier, ...options }: PlaybackOptions): Playback {
+  let playback: Playback | null = null
+  let lineNumber = 0
+  for (const line of lines) {
+    lineNumber++
+    if (line === '') continue
+    const step = readStep(line, lineNumber)
+    if ((step.n ?? 0) !== node) continue
+    if (step.quorumble !== undefined)
+      playback = { core: openRecordedNode(step, options), steps: 0, isLegacy: step.recoveryRevision !== RECOVERY_REVISION, difference: null }
+    else if (playback === null) throw new Error('The recording lacks its header line.')
+    else replayStep(playback, step, verifier)
+  }
+  if (playback === null) throw new Error(`The recording has no entries for node ${node}.`)
+  return playback
+}
+
+function readStep(line: string, lineNumber: number): Record<string, unknown> {
+  try {
+    return JSON.parse(line) as Record<string, unknown>
+  } catch {
+    throw new Error(`Line ${lineNumber} of the recording is not valid JSON.`)
+  }
+}
+
+function openRecordedNode(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'verifier' | 'node'>): NodeCore {
+  if (step.quorumble !== 'recording' || step.version !== VERSION) throw new Error(`The file is not a recording in format version ${VERSION}.`)
+  const genesis = decodeGenesis(fromHex(String(step.genesis)) ?? new Uint8Array(0))
+  if (!genesis.ok) throw new Error(`The recording's genesis is invalid: ${genesis.detail}`)
+  const recordedOptions = {
+    genesis: genesis.value,
+    name: String(step.name),
+    role: step.role as NonNullable<NodeOptions['role']>,
+    // Recordings from earlier releases lack these fields.
+    anchorAfterMs: step.anchorAfterMs as NodeOptions['anchorAfterMs'],
+    recovery: step.recovery as NodeOptions['recovery'],
+    renewsRules: step.renewsRules === true,
+    personality: step.personality as Personality,
+    stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)
+  }
+  const opened = NodeCore.open({ ...options, ...recordedOptions }, fromPlain(step.stored) as Stored | null, Number(step.t))
+  if (!opened.ok) throw new Error(`The recording's store cannot be opened: ${opened.detail}`)
+  return opened.value
+}
+
+function replayStep(playback: Playback, step: Record<string, unknown>, verifier: SyncVerifier): void {
+  const { core } = playback
+  playback.steps++
+  const effects = core.handle(inputOf(core, fromPlain(step.input) as Input, verifier), Number(step.t))
+  if (playback.difference !== null) return
+  const hashes = effects.filter(({ type }) => !playback.isLegacy || type !== 'wake').map(hashOf)
+  const expected = playback.isLegacy ? withoutWakeUp(step.effects as string[], hashes) : (step.effects as string[])
+  for (let i = 0; i < Math.max(hashes.length, expected.length); i++) {
+    if (hashes[i] === expected[i]) continue
+    playback.difference = { step: playback.steps, effect: i }
+    return
+  }
+}
+
+/**
+ * Removes the wake-up from a step's recorded hashes. A step has at most one. A hash does not reveal
+ * the effect's type, so the one extra effect is assumed to be the wake-up.
+ */
+function withoutWakeUp(recorded: readonly string[], replayed: readonly string[]): readonly string[] {
+  if (recorded.length !== replayed.length + 1) return recorded
+  const extra = recorded.findIndex((hash, i) => hash !== replayed[i])
+  return recorded.toSpliced(extra, 1)
+}
+
+function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
+  if (input.type === 'gossip' || input.type === 'request') return { ...input, message: admit(core, input.message, verifier) } as Input
+  if (input.type === 'reply' && input.result.ok) return { ...input, result: { ok: true, value: admit(core, input.result.value, verifier) } } as Input
+  return input.type === 'submit' ? { ...input, intent: intentOf(input.intent) } : input
+}
+
+/**
+ * Converts an invitation that an early server build recorded as separate fields. The format of all
+ * other server intents is unchanged.
+ */
+function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; name: string }): Intent {
+  if (recorded.kind !== 'invite') return recorded
+  const name = checkName(recorded.name)
+  return composeIntent(TX_INVITE, InvitePayload, { publicKey: recorded.publicKey, name: nameToBytes(name.ok ? name.value : '') })
+}
+
+/**
+ * Decodes and verifies a recorded message.
+ * @param recorded the `{kind, bytes}` that replaced the message in the recording
+ */
+function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
+  const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
+  if (!(kind in MESSAGES)) throw new Error(`The recording contains a message of unknown kind "${kind}".`)
+  const ingress = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true })
+  const { opened } = new LazyMessage(core.networkId, bytes, [kind])
+  const admitted = isRejection(opened)
+    ? opened
+    : ingress.admit(
+        opened,
+        opened.checks.map(check => verifier.verify(check))
+      )
+  if (isRejection(admitted)) throw new Error(`The recording contains a message that fails validation: ${admitted.code}`)
+  return admitted
+}

@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest'
+import { planFaults } from '../faults/faultPlan'
+import { MUTANTS } from '../checkers/mutants'
+import { decodeRun, encodeRun } from './runFile'
+import { STANDARD } from './scenario'
+import type { Scenario } from './scenario'
+
+const scenario: Scenario = { ...STANDARD, seed: 7, nodes: 5, byzantine: 1, mutant: MUTANTS[0]! }
+const run = { scenario, plan: planFaults(scenario) }
+const editedRun = (change: (file: { scenario: Record<string, unknown>; faults: unknown[] } & Record<string, unknown>) => void): string => {
+  const file = JSON.parse(encodeRun(run))
+  change(file)
+  return JSON.stringify(file)
+}
+
+describe('run files', () => {
+  it('round-trip through one line of JSON', () => {
+    expect(encodeRun(run)).not.toContain('\n')
+    expect(decodeRun(encodeRun(run))).toEqual(run)
+    expect(decodeRun(encodeRun({ scenario: { ...scenario, mutant: null }, plan: [] }))).toEqual({ scenario: { ...scenario, mutant: null }, plan: [] })
+  })
+
+  it('round-trip the scenario of every mutant', () => {
+    for (const mutant of MUTANTS) {
+      const mutantScenario: Scenario = { ...scenario, ...mutant.scenario, mutant }
+      expect(decodeRun(encodeRun({ scenario: mutantScenario, plan: [] })).scenario, mutant.name).toEqual(mutantScenario)
+    }
+  })
+
+  it.each<[string, string]>([
+    ['not JSON', '{'],
+    ['does not begin with a run', '{"quorumble":"recording"}'],
+    ['version', editedRun(file => void (file.version = 2))],
+    ['has no scenario', editedRun(file => void (file.scenario = 3 as never))],
+    ['lacks the required field "seed"', editedRun(file => delete file.scenario.seed)],
+    ['"nodes" must be', editedRun(file => void (file.scenario.nodes = 1.5))],
+    ['"colour" is unknown', editedRun(file => void (file.scenario.colour = 'red'))],
+    ['"lossMilli" must be a non-negative number', editedRun(file => void (file.scenario.lossMilli = '80'))],
+    ['"latencyMs" must be', editedRun(file => void (file.scenario.latencyMs = [9, 3]))],
+    ['"liars" must be', editedRun(file => void (file.scenario.liars = ['charmer']))],
+    ['"taste" must be a boolean', editedRun(file => void (file.scenario.taste = 1))],
+    ['unknown mutant "gremlin"', editedRun(file => void (file.scenario.mutant = 'gremlin'))],
+    ['unknown family or mode: "martian"', editedRun(file => void (file.scenario.family = 'martian'))],
+    ['Event 1 of the fault plan', editedRun(file => void (file.faults[0] = { kind: 'liar', node: 5, lie: 'silent' }))]
+  ])('are rejected when invalid: %s', (reason, text) => {
+    expect(() => decodeRun(text)).toThrow(reason)
+  })
+})

@@ -1,0 +1,93 @@
+/**
+ * Serialises a run, meaning a scenario and its fault plan, as one line of JSON. The line is either
+ * a file of its own (`--replay`) or the first line of an exported event log, whose other lines come
+ * from eventLog.ts. See docs/SIMULATOR.md.
+ */
+import { RECOVERY_MODES } from '../../core/consensus/recoveryMode'
+import { familyModule } from '../../core/families/registry'
+import { checkPlan } from '../faults/faultPlan'
+import type { FaultPlan } from '../faults/faultPlan'
+import { MUTANTS } from '../checkers/mutants'
+import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
+import { RECOVERY_REVISION } from './recoveryRevision'
+import { ADVERSARY_KINDS, STANDARD } from './scenario'
+import type { Scenario } from './scenario'
+
+/** Version of the format of run files and event logs. */
+const VERSION = 1
+
+/** Scenario fields that every file must set, because `STANDARD` has no default for them. */
+const REQUIRED_INTEGERS = ['seed', 'nodes', 'byzantine']
+
+export interface Run {
+  scenario: Scenario
+  plan: FaultPlan
+}
+
+/** Serialises a run. The scenario's functions are omitted, and a mutant is stored by name. */
+export function encodeRun({ scenario, plan }: Run): string {
+  const { mutant, familyOf: _familyOf, genesis: _genesis, ...plain } = scenario
+  return JSON.stringify({
+    quorumble: 'run',
+    version: VERSION,
+    recoveryRevision: RECOVERY_REVISION,
+    scenario: { ...plain, mutant: mutant?.name ?? null },
+    faults: plan
+  })
+}
+
+/** @throws Error with a user-facing message if the text is not a valid run */
+export function decodeRun(text: string): Run {
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch {
+    throw new Error('The first line of the file is not JSON.')
+  }
+  if (!isRecord(value) || value.quorumble !== 'run') throw new Error('The file does not begin with a run ("quorumble": "run").')
+  if (value.version !== VERSION) throw new Error(`The run has format version ${String(value.version)}, but this program reads only version ${VERSION}.`)
+  if (!isRecord(value.scenario)) throw new Error('The run has no scenario.')
+  const scenario = parseScenario(value.scenario)
+  return { scenario, plan: checkPlan(value.faults, scenario.nodes) }
+}
+
+/** Whether a run that `decodeRun` accepts was written under earlier recovery rules. */
+export function isLegacyRun(text: string): boolean {
+  return (JSON.parse(text) as Record<string, unknown>).recoveryRevision !== RECOVERY_REVISION
+}
+
+function parseScenario(fields: Record<string, unknown>): Scenario {
+  const { mutant: mutantName, ...plain } = fields
+  for (const [name, field] of Object.entries(plain)) {
+    const reason = validateField(name, field)
+    if (reason !== null) throw new Error(`The scenario field "${name}" ${reason} (got ${JSON.stringify(field)}).`)
+  }
+  for (const name of REQUIRED_INTEGERS) if (!(name in plain)) throw new Error(`The scenario lacks the required field "${name}".`)
+  const mutant = mutantName == null ? null : [...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === mutantName)
+  if (mutant === undefined) throw new Error(`The scenario names an unknown mutant "${String(mutantName)}".`)
+  const scenario = { ...STANDARD, ...plain, mutant } as Scenario
+  if (familyModule(scenario.family)?.modes[scenario.mode] === undefined)
+    throw new Error(`The scenario names an unknown family or mode: "${scenario.family}", mode ${scenario.mode}.`)
+  return scenario
+}
+
+const OPTIONAL_NUMBERS = ['anchorAfterMs', 'openMarkMs', 'rules']
+
+/** @returns the reason why the field is invalid, or null if it is valid */
+function validateField(name: string, field: unknown): string | null {
+  const isNumber = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
+  if (REQUIRED_INTEGERS.includes(name)) return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
+  if (OPTIONAL_NUMBERS.includes(name)) return field === null || isNumber(field) ? null : 'must be a non-negative number or null'
+  if (name === 'recovery') return RECOVERY_MODES.some(mode => mode === field) ? null : `must be one of ${RECOVERY_MODES.join(', ')}`
+  const standard = (STANDARD as Record<string, unknown>)[name]
+  if (standard === undefined) return 'is unknown'
+  if (name === 'liars') return Array.isArray(field) && field.every(kind => ADVERSARY_KINDS.some(known => known === kind)) ? null : 'must be a list of Byzantine behaviours'
+  if (Array.isArray(standard))
+    return Array.isArray(field) && field.length === 2 && field.every(isNumber) && field[0] <= field[1] ? null : 'must be a range [min, max] in ms'
+  if (typeof standard === 'number') return isNumber(field) ? null : 'must be a non-negative number'
+  return typeof field === typeof standard ? null : `must be a ${typeof standard}`
+}
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}

@@ -1,0 +1,102 @@
+/**
+ * Runs a room until the scenario ends or the room is dead, and reports its availability. Violations
+ * of L5–L8 are recorded and the run continues, whereas any other violation ends it.
+ */
+import { shouldStartNewRoom } from '../../node/recovery/newRoomPolicy'
+import type { RoomStats } from '../checkers/roomWatch'
+import type { Run } from './runFile'
+import type { RunFailure } from '../cli/shrink'
+import { pauseOf } from './simNode'
+import { SIM_EPOCH_MS, Simulation } from './simulation'
+import type { SimObserver, SimPlatform } from './simulation'
+import { Violation } from '../checkers/violation'
+import type { Invariant } from '../checkers/violation'
+import { NewcomerWatch } from '../checkers/newcomerWatch'
+import { nextRoom } from '../workloads/visitorRun'
+
+/** A room counts as dead after this long without a new final block. */
+const DEAD_AFTER_MS = 300_000
+/** The room is checked for stalls and newcomers at this interval of virtual time. */
+const STEP_MS = 1000
+const NON_FATAL_INVARIANTS: readonly Invariant[] = ['L5', 'L6', 'L7', 'L8']
+
+export interface RoomReport extends RoomStats {
+  seed: number
+  /** The sum of the final heights of the original room and all its replacements. */
+  finalHeight: number
+  virtualMs: number
+  /** How often the server replaced a paused room. */
+  newRooms: number
+  /**
+   * The longest time from a visitor's arrival to its registration in a final block, or to its
+   * departure without one.
+   */
+  longestWaitMs: number
+  /**
+   * When the room's last, unrecovered stall began, in virtual milliseconds since the start. Null if
+   * the room is still live.
+   */
+  diedAtMs: number | null
+  /** The number of recovery checkpoints that the authority issued. */
+  anchors: number
+  /** How often a node rejected a recovery checkpoint and warned its user. */
+  alarms: number
+  /** The first violation of each invariant, in order of occurrence. */
+  failures: readonly RunFailure[]
+}
+
+/**
+ * Runs the scenario. If it has visitors, a paused room is replaced with a new one, as on an
+ * unattended server.
+ * @returns the simulation of the last room and a report on all rooms
+ */
+export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
+  const failures: RunFailure[] = []
+  const counts = { anchors: 0, alarms: 0, newRooms: 0, finalHeight: 0, peopledMs: 0, quietMs: 0, longestMs: 0 }
+  const newcomers = new NewcomerWatch()
+  /** When the current room was opened, in milliseconds since the first room started. */
+  let openedAt = 0
+  const elapsed = (): number => openedAt + simulation.now - SIM_EPOCH_MS
+  const recordFailure = ({ invariant, message }: Violation): void => {
+    if (!failures.some(failed => failed.invariant === invariant)) failures.push({ invariant, message, at: elapsed() })
+  }
+  const observer: SimObserver = {
+    violation(violation) {
+      if (!NON_FATAL_INVARIANTS.includes(violation.invariant)) throw violation
+      recordFailure(violation)
+    },
+    event(node, { kind }) {
+      if (kind === 'anchored' && node === 0) counts.anchors++
+      if (kind === 'anchor-refused') counts.alarms++
+    }
+  }
+  let simulation = new Simulation(run.scenario, platform, observer, run.plan)
+  const accumulateStats = (): void => {
+    const { peopledMs, quietMs, longestMs } = simulation.room.stats
+    counts.finalHeight += simulation.result().finalHeight
+    counts.peopledMs += peopledMs
+    counts.quietMs += quietMs
+    counts.longestMs = Math.max(counts.longestMs, longestMs)
+  }
+  const isDead = (): boolean => simulation.room.pauseMs >= DEAD_AFTER_MS
+  try {
+    while (elapsed() < run.scenario.virtualMs && !isDead()) {
+      simulation.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
+      if (!run.scenario.visitors) continue
+      newcomers.sample(simulation, elapsed())
+      const server = simulation.nodes[0]!
+      if (!shouldStartNewRoom(pauseOf(server, simulation.now), server.clock.at(simulation.now))) continue
+      accumulateStats()
+      openedAt = elapsed()
+      const next = nextRoom(run, openedAt, ++counts.newRooms)
+      simulation = new Simulation(next.scenario, platform, observer, next.plan)
+    }
+    if (!isDead()) simulation.checkEndOfRun()
+  } catch (error) {
+    if (!(error instanceof Violation)) throw error
+    recordFailure(error)
+  }
+  accumulateStats()
+  const diedAtMs = isDead() ? elapsed() - simulation.room.pauseMs : null
+  return { simulation, report: { seed: run.scenario.seed, virtualMs: elapsed(), diedAtMs, failures, longestWaitMs: newcomers.longestWaitMs, ...counts } }
+}

@@ -1,0 +1,356 @@
+/**
+ * Defines the parameters of a simulated run and their common presets. A scenario, including its
+ * seed, determines the whole run.
+ */
+import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import type { RankedRounds } from '../../core/consensus/rankedRounds'
+import type { ChainRules } from '../../core/chain/execute'
+import type { Signer } from '../../core/crypto/ed25519'
+import type { FamilyOf } from '../../core/families/registry'
+import type { NetworkOptions } from '../../core/chain/genesis'
+import type { Genesis, Header } from '../../core/schema'
+import type { NodeOptions } from '../../node/full/nodeCore'
+import type { CommitBatch } from '../../node/ports'
+import type { Invariant } from '../checkers/violation'
+
+/**
+ * The ways in which a Byzantine node alters the output of a real node:
+ * - `equivocate` proposes two blocks, sends each to half of the nodes, and votes for both.
+ * - `twoFaces` does the same but never votes, so neither half has a quorum.
+ * - `doubleVote` signs every block and every finalisation that it receives.
+ * - `withhold` sends each message to only some nodes.
+ * - `forge` sends a corrupted copy of each message.
+ * - `silent` never proposes or votes.
+ * - `height` overstates its final height.
+ * - `replay` resends old messages.
+ * - `grind` builds many variants of its block and publishes the one with the lowest hash.
+ * - `sybil` registers as many agents as the network accepts.
+ * - `ahead` proposes blocks with future timestamps.
+ * - `impostor` proposes in other nodes' turns, using their claims or its own old ones.
+ * - `foreign` sends heartbeats that reference blocks of another chain.
+ * - `flood` sends orphan blocks and transactions that cannot be included yet.
+ * - `lyingSnapshot` serves corrupted snapshot chunks and sometimes a corrupted manifest.
+ * - `stalledServer` never sends the snapshot chunks that peers request.
+ * - `clone` runs the honest program on two nodes with the same key.
+ * - `gate` is honest but forwards no messages from other nodes.
+ *
+ * The behaviours from `lateShow` onwards are strategic. They time their messages, exclude other
+ * nodes, or pose as several nodes. See src/sim/adversaries/.
+ */
+export const ADVERSARY_KINDS = [
+  'equivocate',
+  'twoFaces',
+  'doubleVote',
+  'withhold',
+  'forge',
+  'silent',
+  'height',
+  'replay',
+  'grind',
+  'sybil',
+  'ahead',
+  'impostor',
+  'foreign',
+  'flood',
+  'lyingSnapshot',
+  'stalledServer',
+  'lateShow',
+  'heldVote',
+  'censor',
+  'starve',
+  'upstart',
+  'phantom',
+  'echo',
+  'clone',
+  'gate',
+  'claimant'
+] as const
+export type AdversaryKind = (typeof ADVERSARY_KINDS)[number]
+
+/**
+ * The behaviours used in a standard run. Such a run is too short for a node to fall 128 blocks
+ * behind and request a snapshot, so stateSync.test.ts covers the snapshot behaviours. The strategic
+ * behaviours need their own scenarios (adversaries/attacks.ts).
+ */
+const STANDARD_ADVERSARIES = ADVERSARY_KINDS.slice(0, ADVERSARY_KINDS.indexOf('lyingSnapshot'))
+
+/** A deliberate bug that the checkers must catch, to show that they work. */
+export interface Mutant {
+  name: string
+  /** A one-line description of the bug. */
+  breaks: string
+  /** The run must violate one of these invariants. */
+  finds: readonly Invariant[]
+  rounds?: typeof RankedRounds
+  coordinator?: NodeOptions['coordinator']
+  /** Replaces block and transaction rules on every node. */
+  rules?: (rules: ChainRules) => Partial<Pick<ChainRules, 'familyOf' | 'transactions'>>
+  /**
+   * Makes the checkers use the same faulty rules, as they would with an unknown bug. Only their
+   * independent checks can then detect it.
+   */
+  everywhere?: boolean
+  /** Replaces the node's resource limits. */
+  limits?: NodeOptions['limits']
+  /** Alters each batch before it is stored. */
+  commit?: (batch: CommitBatch) => CommitBatch
+  /**
+   * The store accepts every signing record without checking for conflicts. Otherwise this second
+   * line of defence would hide the bug.
+   */
+  blindStore?: boolean
+  /** The store acknowledges a signing record before writing it. */
+  hastyStore?: boolean
+  /** The store loses all signing records in a crash. */
+  forgetVotes?: boolean
+  /** The watermark (simStore.ts) tracks the final height instead of the highest signing record. */
+  laggingWatermark?: boolean
+  /** Replies about unfinalised rounds omit certificates. */
+  withholdProofs?: boolean
+  taste?: (node: number, header: Header) => number
+  /** The scenario overrides that expose the bug soonest. */
+  scenario?: Partial<Scenario>
+  /** The number of seeds that is enough to catch the bug. */
+  seeds?: number
+  /** The seed that last caught the bug, which is tried first. Defaults to 1. */
+  seenWith?: number
+}
+
+export interface Scenario {
+  seed: number
+  /** This field and the next two are passed on to `NodeOptions`. */
+  anchorAfterMs?: number | null
+  recovery?: NodeOptions['recovery']
+  renewsRules?: boolean
+  /** The rules version. Defaults to the newest. Version 3 also sets its own epoch parameters. */
+  rules?: number
+  family: string
+  /** The index of the family's mode. */
+  mode: number
+  nodes: number
+  /** The number of Byzantine nodes. They have the highest indices. */
+  byzantine: number
+  /** The behaviours that a Byzantine node may be given. */
+  liars: readonly AdversaryKind[]
+  /**
+   * The probability, in permille, that a Byzantine node behaves honestly until a random time. Most
+   * behaviours get the node convicted, so one that misbehaves from the start has lost its vote by
+   * height 30.
+   */
+  lateLiarMilli: number
+  virtualMs: number
+  /** The global stabilisation time. Faults end here, and liveness is required afterwards. */
+  healAtMs: number
+  blockIntervalMs: number
+  slotMs: number
+  epochLength: number
+  lookahead: number
+  /**
+   * Long by default, because the guarantees assume f < n/3 in every validator set. If delayed
+   * heartbeats shrink the set, Byzantine nodes can make up a third of it. Membership scenarios use
+   * a short value and no Byzantine nodes.
+   */
+  heartbeatTtl: number
+  /**
+   * 1 by default, because a committee that falls back to its longest-registered member would leave
+   * no consensus to test.
+   */
+  minCommittee: number
+  /**
+   * The genesis parameter for the inactivity leak (R12). If 0, there is no leak and node 0 is the
+   * room's authority.
+   */
+  leakAfter: number
+  latencyMs: readonly [number, number]
+  /**
+   * faultPlan.ts derives the faults from the seed and the rates below. Every kind with a rate above
+   * 0 occurs at least once in the fault phase.
+   */
+  /**
+   * Probabilities per message, in permille, of loss, duplication, a delay of up to `extraDelayMs`,
+   * and reordering. They apply throughout the fault phase.
+   */
+  lossMilli: number
+  duplicateMilli: number
+  delayMilli: number
+  extraDelayMs: number
+  reorderMilli: number
+  /** This rate and the following ones are probabilities per virtual second, in permille. */
+  partitionMilli: number
+  /** One link, or every link of a node, holds messages back and then delivers them in a burst. */
+  clogMilli: number
+  /** A node loses power. Its latest writes are kept, torn or lost. */
+  crashMilli: number
+  /**
+   * A node's database is deleted or replaced by a backup, but its key survives. This affects only
+   * as many honest nodes as the bound f < n/3 allows (faultPlan.ts).
+   */
+  wipeMilli: number
+  freezeMilli: number
+  /** A clock runs up to 10 % fast or slow for a while and is then resynchronised. */
+  clockMilli: number
+  /**
+   * Several users close their tabs and later reopen them together. Node 0 stays online and issues a
+   * recovery checkpoint if there is no quorum (R12).
+   */
+  breakMilli: number
+  diskMs: readonly [number, number]
+  /**
+   * The time that a node needs to open its watermark after each start. The first signing record and
+   * all records behind it wait that long. Defaults to 0.
+   */
+  openMarkMs?: number
+  /** The maximum permanent error of each node's clock: an offset in ms and a drift in permille. */
+  clockOffsetMs: number
+  clockDriftMilli: number
+  transfersPerMinute: number
+  /** The rate of memes, reactions, alliances and similar transactions, summed over all nodes. */
+  socialPerMinute: number
+  /** If true, each agent acts according to its personality (society.ts) instead of at random. */
+  society: boolean
+  /**
+   * The membership policy in the genesis. With open registration a Sybil attacker can outvote the
+   * others, so f < n/3 no longer holds.
+   */
+  membership: number
+  taste: boolean
+  /**
+   * Registers the founders' plots in the genesis, for runs that would end before a newly registered
+   * plot counts.
+   */
+  plots: boolean
+  /**
+   * Simulates a room as a server opens it, with the default parameters and the server as the only
+   * founder. The other nodes are online only during their visits in the fault plan.
+   */
+  visitors: boolean
+  /**
+   * With `visitors`, the first `servers` nodes archive every block as servers do. Only node 0 is
+   * the authority.
+   */
+  servers: number
+  /**
+   * Ends the run without final checks once Byzantine nodes hold a third of a validator set, because
+   * no guarantee applies then.
+   */
+  stopsAtBound: boolean
+  /**
+   * Makes every node forward the gossip that it receives, so a message that a Byzantine node sends
+   * to one node soon reaches all of them.
+   */
+  handsOn: boolean
+  /**
+   * The number of leaves, a power of two, in each Byzantine node's plot. If 0, their plots have the
+   * same size as the others.
+   */
+  liarLeaves: number
+  /**
+   * The number of Byzantine keys that run on two nodes with separate databases. The last `clones`
+   * nodes reuse the keys of the `clones` nodes before them.
+   */
+  clones: number
+  /** The number of nodes that are not in the genesis. They have the highest indices. */
+  newcomers: number
+  /** Limits for the checks L5–L8 (roomWatch.ts). A value of 0 or false disables a check. */
+  rowLimit: number
+  singleProposal: boolean
+  pauseLimitMs: number
+  keepsSeats: boolean
+  mutant: Mutant | null
+  /** Replaces the real families. The lab uses this for flawed rules. */
+  familyOf?: (genesis: Genesis) => FamilyOf
+  /** Overrides genesis options, given the nodes' signers. */
+  genesis?: (signers: readonly Signer[]) => Partial<NetworkOptions>
+}
+
+export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
+  family: 'midnight',
+  mode: 0,
+  liars: STANDARD_ADVERSARIES,
+  lateLiarMilli: 750,
+  virtualMs: 600_000,
+  healAtMs: 420_000,
+  blockIntervalMs: 2000,
+  slotMs: 1200,
+  epochLength: 2,
+  lookahead: 2,
+  heartbeatTtl: 100_000,
+  minCommittee: 1,
+  leakAfter: 0,
+  latencyMs: [10, 150],
+  lossMilli: 80,
+  duplicateMilli: 30,
+  delayMilli: 100,
+  extraDelayMs: 2500,
+  reorderMilli: 50,
+  partitionMilli: 25,
+  clogMilli: 15,
+  crashMilli: 20,
+  wipeMilli: 4,
+  freezeMilli: 10,
+  clockMilli: 8,
+  breakMilli: 0,
+  diskMs: [1, 12],
+  clockOffsetMs: 100,
+  clockDriftMilli: 2,
+  transfersPerMinute: 12,
+  socialPerMinute: 12,
+  society: false,
+  membership: MEMBERSHIP_INVITED,
+  taste: true,
+  plots: false,
+  visitors: false,
+  servers: 1,
+  stopsAtBound: false,
+  handsOn: false,
+  liarLeaves: 0,
+  clones: 0,
+  newcomers: 0,
+  rowLimit: 0,
+  singleProposal: false,
+  pauseLimitMs: 0,
+  keepsSeats: false,
+  mutant: null
+}
+
+/** A network without an authority. Nodes that lack a quorum must wait for the others. */
+export const NO_AUTHORITY = { genesis: (): Partial<NetworkOptions> => ({ authority: new Uint8Array(32) }) }
+
+/** No faults, exact clocks and no taste delays, so the protocol runs at its natural pace. */
+export const FAULT_FREE = {
+  byzantine: 0,
+  lateLiarMilli: 0,
+  healAtMs: 0,
+  lossMilli: 0,
+  duplicateMilli: 0,
+  delayMilli: 0,
+  reorderMilli: 0,
+  partitionMilli: 0,
+  clogMilli: 0,
+  crashMilli: 0,
+  wipeMilli: 0,
+  freezeMilli: 0,
+  clockMilli: 0,
+  breakMilli: 0,
+  clockOffsetMs: 0,
+  clockDriftMilli: 0,
+  taste: false
+} as const satisfies Partial<Scenario>
+
+/**
+ * The only faults are users who leave and return, and an operator restarts the chain without them.
+ * Partitions are excluded, because a recovery checkpoint or a leak would fork the room if the
+ * missing nodes were still running, and no rule can prevent that.
+ */
+export const BREAKS = {
+  ...FAULT_FREE,
+  clockOffsetMs: 100,
+  clockDriftMilli: 2,
+  taste: true,
+  breakMilli: 25,
+  heartbeatTtl: 16,
+  minCommittee: 4
+} as const satisfies Partial<Scenario>
+
+/** Like `BREAKS`, but the room has no authority and relies on the inactivity leak. */
+export const LEAKS = { ...BREAKS, minCommittee: 1, leakAfter: 40 } as const satisfies Partial<Scenario>

@@ -1,0 +1,71 @@
+/** Builds the genesis of the network that a scenario simulates. */
+import { nameAt } from '../../agent/names'
+import { MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
+import type { Signer } from '../../core/crypto/ed25519'
+import { familyModule } from '../../core/families/registry'
+import { RECOVERABLE_PARAMETERS, createGenesis, LEGACY_PARAMETERS } from '../../core/chain/genesis'
+import type { NetworkOptions } from '../../core/chain/genesis'
+import { assert } from '../../core/result'
+import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import type { ChainConfig, Genesis, Plot } from '../../core/schema'
+import { foundersPlot } from '../../node/production/foundersPlot'
+import type { Random } from './random'
+import type { Scenario } from './scenario'
+
+/**
+ * The genesis time and the start of virtual time, in ms since 1970. It is 2026-01-01, so that
+ * screens show plausible dates.
+ */
+export const SIM_EPOCH_MS = 1_767_225_600_000
+
+/**
+ * Each founder's deposit in a stake-weighted room, in thousandths of a coin. It is the minimum that
+ * earns a vote.
+ */
+const MIN_DEPOSIT = 1_000_000n
+
+/** Returns the default configuration of the scenario's family, with the scenario's timing. */
+function configOf({ family, mode, blockIntervalMs, slotMs }: Pick<Scenario, 'family' | 'mode' | 'blockIntervalMs' | 'slotMs'>): ChainConfig {
+  const module = familyModule(family)
+  assert(module !== null, `family "${family}" exists`)
+  return { ...module.defaultConfig(mode), blockIntervalMs, slotMs }
+}
+
+/** Returns the genesis parameters in which a scenario may differ from a default room. */
+function parametersOf({ rules = RULES_VERSION, epochLength, lookahead, heartbeatTtl, minCommittee, membership }: Scenario): Partial<NetworkOptions> {
+  return { schemaVersion: rules, epochLength, lookahead, heartbeatTtl, minCommittee, membership }
+}
+
+/** Returns each founder's plot. Byzantine founders may have a different plot size. */
+function plotsOf({ nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario, founders: readonly Signer[]): Plot[] {
+  return founders.map(({ publicKey: owner }, i) => {
+    const isAdversary = i >= nodes - byzantine - clones
+    return foundersPlot(owner, rules, isAdversary && adversaryLeaves > 0 ? adversaryLeaves : undefined)
+  })
+}
+
+/**
+ * @param signers one per node, in order. All except clones and newcomers are founders. With
+ *   `visitors`, only the first is.
+ */
+export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
+  const founders = signers.slice(0, scenario.visitors ? 1 : scenario.nodes - Math.max(scenario.clones, scenario.newcomers))
+  const byStake = scenario.membership === MEMBERSHIP_STAKE
+  const deposit = byStake ? MIN_DEPOSIT : 0n
+  return createGenesis({
+    name: 'simulation',
+    time: SIM_EPOCH_MS,
+    salt: random.bytes(32),
+    founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit })),
+    config: configOf(scenario),
+    ...(scenario.visitors ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION } : parametersOf(scenario)),
+    ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
+    // As in a server's stake-weighted room, the rewards of ten blocks earn a vote.
+    ...(byStake ? { blockReward: MIN_DEPOSIT / 10n } : {}),
+    // Unless the room leaks, node 0 is the authority, which may change the family and issue
+    // recovery checkpoints.
+    ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
+    ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
+    ...scenario.genesis?.(signers)
+  })
+}

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import { MODEL_VRF } from '../engine/modelVrf'
+import { roomMixRun } from './roomMix'
+import { decodeRun, encodeRun } from '../engine/runFile'
+import { STANDARD } from '../engine/scenario'
+import { Simulation } from '../engine/simulation'
+import { defaultRoom, range } from '../testing/defaultRoom'
+
+const options = { family: 'midnight', mode: 0, liars: STANDARD.liars, virtualMs: 240_000, mutant: null, blockIntervalMs: 2000, nodes: null, byzantine: null }
+
+describe('the room mix', () => {
+  const runs = range(1, 300).map(seed => roomMixRun({ ...options, seed }))
+
+  it('can be saved as a run file', () => {
+    for (const run of runs) expect(decodeRun(encodeRun(run))).toEqual(run)
+  })
+
+  it('includes partitions that last from seconds to more than half an hour', () => {
+    const lengths = runs.flatMap(({ plan }) => plan.filter(({ kind }) => kind === 'partition').map(({ at, until }) => until - at))
+    expect(Math.min(...lengths)).toBeLessThan(5000)
+    expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
+  })
+
+  it('forces a restart only if the authority was restored from a backup', () => {
+    for (const { plan } of runs) expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
+  })
+})
+
+it.each([
+  ['midnight', 20016],
+  ['chaos', 20038]
+])('recovers promptly when validators still abstain for an earlier call (%s, seed %i)', { tags: 'slow' }, (family, seed) => {
+  const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
+  const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
+  expect(() => simulation.run()).not.toThrow()
+})
+
+describe('room mix faults', () => {
+  const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
+
+  it('close the links across a partition and reopen them', () => {
+    const room = defaultRoom(4, founders, [{ kind: 'partition', left: [0], oneWay: false, closesLinks: true, at: 1000, until: 3000 }])
+    const peers = () => range(0, 3).map(node => room.core(node).peers.size)
+    room.pass(2)
+    expect(peers()).toEqual([0, 2, 2, 2])
+    room.pass(2)
+    expect(peers()).toEqual([3, 3, 3, 3])
+  })
+
+  it('crash the authority once, during its call', () => {
+    const interrupt = { kind: 'interrupt', on: 'call', afterMs: 0, downMs: 1000, writes: 'lost', restores: false, at: 0, until: 60_000 }
+    const room = defaultRoom(5, founders, [interrupt])
+    room.pass(6)
+    for (const node of [3, 4]) room.sim.crash(node, null)
+    for (let step = 0; step < 100 && room.sim.nodes[0].online; step++) room.pass(0.2)
+    expect([room.sim.nodes[0].online, room.checkpoints]).toEqual([false, []])
+    expect(room.blockCountDelta(0, 20)).toBeGreaterThan(0)
+    expect(room.sim.nodes[0].life).toBe(1)
+  })
+
+  it('end the run when a Byzantine node holds a third of a shrunken validator set', () => {
+    const room = defaultRoom(4, { ...founders, minCommittee: 1, byzantine: 1, stopsAtBound: true }, [{ kind: 'liar', node: 3, lie: 'replay', at: 0 }])
+    room.pass(6)
+    expect(room.sim.isOutOfBound).toBe(false)
+    room.leave([2])
+    room.pass(20)
+    expect(room.sim.isOutOfBound).toBe(true)
+  })
+})

@@ -1,0 +1,169 @@
+/**
+ * Plans the default fault mix: a room with an authority and the genesis parameters of `npm start`,
+ * under the faults that put recovery at risk. A room without Byzantine nodes is open and uses
+ * crash-safe recovery. A room with Byzantine nodes is invitation-only, because only proven recovery
+ * tolerates them.
+ */
+import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
+import type { Fault } from './faultPlan'
+import { Random, streams } from '../engine/random'
+import type { Run } from '../engine/runFile'
+import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import type { Scenario } from '../engine/scenario'
+
+type Range = readonly [number, number]
+
+/** Time until a dead link closes. Pings are sent every 5 s and time out after 15 s. */
+const LINK_TIMEOUT_MS: Range = [15_000, 20_000]
+/** Time from the end of a partition until its closed links are redialled. */
+const REDIAL_MS: Range = [0, 5000]
+/** Time from a node's goodbye until its page closes. */
+const GOODBYE_MS = 300
+const FIRST_FAULT_MS = 10_000
+/** The fraction of a run in which faults occur. */
+const FAULTY_SHARE = 0.7
+/**
+ * Minimum time that a run continues after its faults have ended, so that the room can recover and
+ * settle.
+ */
+const MIN_SETTLE_MS = 90_000
+/** Time allowed for the operator of a restored authority to act before liveness is required. */
+const OPERATOR_MS = 30_000
+
+export interface RoomMixOptions extends Pick<Scenario, 'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs'> {
+  /** If null, the seed picks 4 to 7 nodes. */
+  nodes: number | null
+  /** If null, even seeds have one Byzantine node and odd seeds have none. */
+  byzantine: number | null
+}
+
+/**
+ * Builds the scenario and fault plan for a seed. A long partition extends the run beyond
+ * `virtualMs`.
+ */
+export function roomMixRun(options: RoomMixOptions): Run {
+  const random = new Random(options.seed, streams.roomMix)
+  const byzantine = options.byzantine ?? 1 - (options.seed % 2)
+  const drawnNodes = Math.max(random.between(4, 7), 3 * byzantine + 1)
+  const members = options.nodes ?? drawnNodes
+  const isOpen = byzantine === 0
+  const room: Scenario = {
+    ...STANDARD,
+    ...FAULT_FREE,
+    ...options,
+    nodes: members,
+    byzantine,
+    lateLiarMilli: 500,
+    heartbeatTtl: 16,
+    minCommittee: 4,
+    visitors: isOpen,
+    servers: random.between(1, 3),
+    stopsAtBound: !isOpen,
+    taste: random.chance(500),
+    clockOffsetMs: STANDARD.clockOffsetMs,
+    transfersPerMinute: 6,
+    socialPerMinute: 0
+  }
+  const adversaries = planAdversaries(room, random)
+  // The second node of each clone is numbered after the members. The simulation clones either all
+  // Byzantine nodes or none.
+  const clones = adversaries.every(fault => fault.kind === 'liar' && fault.lie === 'clone') ? byzantine : 0
+  const cloneFaults = range(members, clones).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
+  const planner = new Planner(random, members, clones, Math.floor(options.virtualMs * FAULTY_SHARE))
+  const faults = planner.plan()
+  const lastFaultAt = Math.max(planner.endMs, ...faults.map(fault => ('until' in fault ? fault.until : fault.at)))
+  const operator = planOperatorRestarts(faults, lastFaultAt)
+  const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
+  const virtualMs = healAtMs + Math.max(MIN_SETTLE_MS, options.virtualMs - planner.endMs)
+  const arrival = (): number => random.below(random.chance(700) ? 2 * FIRST_FAULT_MS : planner.endMs >> 1)
+  const visits = range(1, isOpen ? members - 1 : 0).map((node): Fault => ({ kind: 'visit', node, writes: 'kept', at: arrival(), until: virtualMs + 1 }))
+  return { scenario: { ...room, nodes: members + clones, clones, healAtMs, virtualMs }, plan: [...adversaries, ...cloneFaults, ...visits, ...faults, ...operator] }
+}
+
+const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i)
+
+class Planner {
+  readonly #faults: Fault[] = []
+
+  /** @param endMs faults start before this time */
+  constructor(
+    readonly random: Random,
+    readonly members: number,
+    readonly clones: number,
+    readonly endMs: number
+  ) {}
+
+  plan(): Fault[] {
+    const { random } = this
+    const always = { at: 0, until: this.endMs }
+    if (random.chance(500)) {
+      this.#faults.push({ kind: 'loss', milli: random.between(20, 150), ...always }, { kind: 'duplicate', milli: 100, ...always })
+      this.#faults.push({ kind: 'delay', milli: 100, ms: 2500, ...always })
+    }
+    this.#repeat(1.5, () => this.#partition(this.#span([3000, 45_000])))
+    if (random.chance(200)) this.#partition(this.#longSpan(random.chance(100) ? [300_000, 3_600_000] : [120_000, 300_000]))
+    this.#repeat(2, () => this.#reload())
+    this.#repeat(0.6, () => this.#crash(random.below(this.members), this.#span([500, 20_000])))
+    this.#repeat(0.4, () => this.#faults.push({ kind: 'sleep', node: random.below(this.members), ...this.#span([5000, 60_000]) }))
+    this.#repeat(0.4, () => this.#faults.push({ kind: 'break', nodes: this.#someVisitors(500), writes: random.pick(WRITES), ...this.#span([5000, 90_000]) }))
+    const restores = random.chance(300)
+    if (restores) this.#faults.push({ kind: 'wipe', node: 0, backup: true, ...this.#span([500, 20_000]) })
+    this.#repeat(0.8, () => this.#interrupt(restores && random.chance(500)))
+    return this.#faults
+  }
+
+  /** Calls `add` a random number of times, up to `perMinute` for each minute of the fault phase. */
+  #repeat(perMinute: number, add: () => unknown): void {
+    for (let left = this.random.between(0, Math.ceil((perMinute * this.endMs) / 60_000)); left > 0; left--) add()
+  }
+
+  #longSpan(length: Range, at = this.random.between(FIRST_FAULT_MS, this.endMs - 1)): { at: number; until: number } {
+    return { at, until: at + this.random.between(...length) }
+  }
+
+  #span(length: Range, start?: number): { at: number; until: number } {
+    const { at, until } = this.#longSpan(length, start)
+    return { at, until: Math.max(at, Math.min(until, this.endMs)) }
+  }
+
+  #someVisitors(permille: number): number[] {
+    return range(1, this.members - 1).filter(() => this.random.chance(permille))
+  }
+
+  #crash(node: number, span: { at: number; until: number }): void {
+    this.#faults.push({ kind: 'crash', node, writes: this.random.pick(WRITES), ...span })
+  }
+
+  /**
+   * Adds a partition. The authority's side is usually the minority and gets one node of each clone.
+   * The authority often restarts during the partition.
+   */
+  #partition({ at, until }: { at: number; until: number }): void {
+    const { random } = this
+    const left = [...new Set([0, ...this.#someVisitors(300), ...range(this.members - this.clones, this.clones)])]
+    this.#faults.push({ kind: 'partition', left, oneWay: random.chance(200), at, until })
+    const closesAt = at + random.between(...LINK_TIMEOUT_MS)
+    if (closesAt < until)
+      this.#faults.push({ kind: 'partition', left, oneWay: false, closesLinks: true, at: closesAt, until: until + random.between(...REDIAL_MS) })
+    if (random.chance(400)) this.#crash(0, this.#span([300, 3000], at + random.below(5000)))
+  }
+
+  #reload(): void {
+    const { random } = this
+    if (this.members === 1) return
+    const node = random.between(1, this.members - 1)
+    const span = this.#span([500, random.chance(700) ? 3000 : 60_000])
+    this.#faults.push({ kind: 'goodbye', node, at: span.at - GOODBYE_MS }, { kind: 'crash', node, writes: 'kept', ...span })
+  }
+
+  #interrupt(restores: boolean): void {
+    const { random } = this
+    const on = random.chance(600) ? 'call' : 'checkpoint'
+    const afterMs = random.below(on === 'call' ? 400 : 30)
+    const downMs = random.between(300, 5000)
+    const { at, until } = this.#span([20_000, 120_000])
+    // The authority must be back online by the end of the fault phase.
+    const latest = Math.min(until, this.endMs - afterMs - downMs)
+    if (at < latest) this.#faults.push({ kind: 'interrupt', on, afterMs, downMs, writes: random.pick(WRITES), restores, at, until: latest })
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * Flawed rules from the original chaos design, in which personalities decide whether a block is
+ * valid and may reject it indefinitely.
+ */
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { RankedRounds } from '../../core/consensus/rankedRounds'
+import { equalBytes } from '../../core/encoding/bytes'
+import { ok } from '../../core/result'
+import type { WorldState } from '../../core/state/worldState'
+import { defineFlawedRule } from './flawedRule'
+import { useBaseFamily, startTrial } from './trial'
+import type { TrialRoom } from './trial'
+import type { RoundsArguments } from './flawedRounds'
+
+/** The Byzantine node, which overpays itself. */
+const ADVERSARY = 3
+/** A thousand times the real block reward. */
+const INFLATED_REWARD = 1_000_000n
+
+/**
+ * Returns rounds in which the adversary executes blocks with an inflated reward. If
+ * `trustsClaimedState` is set, the other nodes accept the adversary's resulting state without
+ * executing the block.
+ */
+function roundsWithAdversary(room: TrialRoom, trustsClaimedState: boolean): typeof RankedRounds {
+  const base = room.baseFamily
+  const adversaryKey = room.signers[ADVERSARY]!.publicKey
+  const greedyFamily = {
+    ...base,
+    payouts: (parent: WorldState, proposer: Uint8Array, fees: bigint, treasury: bigint) =>
+      equalBytes(proposer, adversaryKey) ? [{ to: proposer, amount: INFLATED_REWARD + fees }] : base.payouts(parent, proposer, fees, treasury)
+  }
+  const claimedStates = new Map<string, WorldState>()
+  return class extends RankedRounds {
+    readonly #isAdversary: boolean
+
+    constructor(...args: RoundsArguments) {
+      const [tree, options] = args
+      const isAdversary = equalBytes(options.self, adversaryKey)
+      if (isAdversary) Object.assign(tree.rules, { familyOf: () => greedyFamily, executions: undefined })
+      else if (trustsClaimedState)
+        Object.assign(tree.rules, {
+          executions: { get: (hash: string) => (claimedStates.has(hash) ? ok(claimedStates.get(hash)!) : undefined), set: () => undefined, made: () => undefined }
+        })
+      super(...args)
+      this.#isAdversary = isAdversary
+    }
+
+    override noteBlock(entry: BlockEntry): void {
+      if (this.#isAdversary && entry.state !== null) claimedStates.set(entry.hash, entry.state)
+      super.noteBlock(entry)
+    }
+  }
+}
+
+export const approvesInvalid = defineFlawedRule({
+  id: 'personality-approves-invalid',
+  family: 'chaos',
+  flawedRule: 'Validity has no fixed rules: a personality may approve an invalid block, and nodes trust the result that the block claims.',
+  soundRule: 'Every node rejects an invalid block. A personality can only delay a vote (R8).',
+  symptom: 'One of four nodes pays itself a thousand times the block reward. The others approve its blocks, and the blocks become final.',
+  storedSeed: 1,
+  shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
+  measures: {
+    invalid: { label: 'invalid blocks finalised in 60 s', unit: '', expected: '> 0' },
+    heights: { label: 'final blocks', unit: '' }
+  },
+  run(isSound, seed, platform) {
+    const trial = startTrial({ seed, nodes: 4, family: useBaseFamily, rounds: room => roundsWithAdversary(room, !isSound) }, platform).runUntil(60_000)
+    const invalid = trial.chain().filter(({ proposer, node }) => proposer === ADVERSARY && node !== ADVERSARY).length
+    return { measurements: { invalid, heights: trial.topHeight() }, violation: trial.violation('S4') ?? trial.violation() }
+  },
+  failed: ({ invalid }) => invalid > 0
+})
+
+// ---------------------------------------------------------------------------------- unlimited veto
+
+/** The disliked proposer, and the two nodes that dislike it. */
+const DISLIKED = 3
+const VETOING: readonly number[] = [0, 1]
+/** The longest delay that R8 allows. */
+const MAX_TASTE_SLOTS = 7
+
+/** Rounds in which a node never votes for a block that it dislikes. */
+class VetoRounds extends RankedRounds {
+  protected override tasteOf(entry: BlockEntry): number {
+    return super.tasteOf(entry) > 0 ? Infinity : 0
+  }
+}
+
+export const unlimitedVeto = defineFlawedRule({
+  id: 'veto-for-ever',
+  family: 'chaos',
+  flawedRule: 'A personality may reject a valid block indefinitely.',
+  soundRule: 'A dislike delays a vote by at most seven slots, and by less while finality lags (R8).',
+  symptom: 'Two of four nodes never vote for one proposer’s blocks, and the other two will not vote for a lower-ranked block. No block gets a quorum, so the chain halts permanently.',
+  storedSeed: 6,
+  shipped: { chaos: 6, midnight: 6, spacetime: 6, vision: 6 },
+  measures: {
+    heights: { label: 'final blocks in 90 s', unit: '' },
+    silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
+  },
+  run(isSound, seed, platform) {
+    let room: TrialRoom | null = null
+    const trial = startTrial(
+      {
+        seed,
+        nodes: 4,
+        family: (_config, _genesis, trialRoom) => {
+          room = trialRoom
+          return trialRoom.baseFamily
+        },
+        ...(isSound ? {} : { rounds: () => VetoRounds }),
+        mutant: { taste: (node, header) => (VETOING.includes(node) && room?.indexOf(header.proposer) === DISLIKED ? MAX_TASTE_SLOTS : 0) }
+      },
+      platform
+    ).runUntil(90_000)
+    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
+  },
+  failed: ({ silent }) => silent > 40
+})

@@ -1,0 +1,86 @@
+/**
+ * Defines flawed rules: rules from the original designs of the families that turn out to be unsafe
+ * or to stall. Each can be run on real nodes, either with that single flawed rule or with its sound
+ * replacement. Flawed rules exist only in the simulator, and code that runs on a live network must
+ * never import them.
+ */
+import type { Simulation, SimObserver, SimPlatform } from '../engine/simulation'
+
+/**
+ * Called for each simulation that a rule is about to start.
+ * @returns an observer for that simulation, or null to ignore it
+ */
+export type ObserverFactory = (simulation: () => Simulation) => SimObserver | null
+
+/**
+ * The environment of a run: the host platform, optionally a shipped family to use instead of the
+ * plain one, and optionally an observer.
+ */
+export type TrialEnvironment = SimPlatform & { readonly family?: string; readonly createObserver?: ObserverFactory }
+
+/** The values that a run measured. All are integers, except percentages. */
+export type Measurements = Readonly<Record<string, number>>
+
+/** Describes how to display one measurement. */
+export interface Measure {
+  label: string
+  unit: '' | '%' | 's'
+  /** The value that a formula or a small model predicts for the flawed rule. */
+  expected?: string
+}
+
+export interface Outcome {
+  measurements: Measurements
+  /** Whether the rule's characteristic failure occurred. */
+  failed: boolean
+  /** The first invariant violation with its details (see checkers.ts), or null. */
+  violation: string | null
+}
+
+/** The family whose original design had the rule, or `all` for a rule of the core protocol. */
+export type Origin = 'chaos' | 'midnight' | 'spacetime' | 'vision' | 'all'
+
+export interface FlawedRule {
+  id: string
+  family: Origin
+  /** The flawed rule in one sentence. Shown to students. */
+  flawedRule: string
+  /** The sound replacement in one sentence. Shown to students. */
+  soundRule: string
+  /** What goes wrong under the flawed rule. Shown to students. */
+  symptom: string
+  /** A simulator seed that reproduces the failure. */
+  storedSeed: number
+  /**
+   * The shipped families in which the failure also occurs when only this rule is replaced, each
+   * with a seed that reproduces it. Empty if the rule is specific to one family. Such a rule runs
+   * only on a plain family that adds nothing else.
+   */
+  shipped: Readonly<Record<string, number>>
+  /** Keyed by measurement name, in display order. */
+  measures: Readonly<Record<string, Measure>>
+  run(isSound: boolean, seed: number, environment: TrialEnvironment): Outcome
+}
+
+/**
+ * Defines a flawed rule, and lets the compiler check that `measures` matches the measurements that
+ * `run` returns.
+ */
+export function defineFlawedRule<F extends Measurements>(
+  definition: Omit<FlawedRule, 'measures' | 'run' | 'shipped'> & {
+    shipped?: FlawedRule['shipped']
+    measures: Readonly<Record<keyof F & string, Measure>>
+    run: (isSound: boolean, seed: number, environment: TrialEnvironment) => { measurements: F; violation: string | null }
+    failed: (measurements: F) => boolean
+  }
+): FlawedRule {
+  const { run, failed, shipped = {}, ...description } = definition
+  return {
+    ...description,
+    shipped,
+    run(isSound, seed, environment) {
+      const { measurements, violation } = run(isSound, seed, environment)
+      return { measurements, failed: failed(measurements), violation }
+    }
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * Configurations for the model checker: small cases of the real rules, and deliberate bugs
+ * (mutants) that it must find.
+ */
+import { toHex } from '../../core/encoding/bytes'
+import { certificateOf } from '../../core/consensus/certificates'
+import { RankedRounds } from '../../core/consensus/rankedRounds'
+import { VOTE_FINALISE } from '../../core/schema'
+import type { Vote } from '../../core/schema'
+import type { CheckedInvariant, ExploreOptions } from './explore'
+import { QUORUM } from './replica'
+import { MUTANTS } from '../checkers/mutants'
+
+const NO_LIMIT = {
+  /** More steps than any schedule can have within the other bounds. */
+  maxSteps: 1000,
+  /** This many states take about 4 GB. The cases below finish long before that. */
+  maxStates: 20_000_000
+}
+
+/**
+ * Explores every schedule of one height, with clocks running up to the turn of the second-ranked
+ * proposer.
+ */
+export const ONE_HEIGHT: ExploreOptions = { heights: 1, slots: 1, crashes: 0, deviations: null, progress: 'every', ...NO_LIMIT }
+
+/** Like `ONE_HEIGHT`, but any one replica may crash once at any point. */
+export const ONE_CRASH: ExploreOptions = { ...ONE_HEIGHT, crashes: 1 }
+
+/**
+ * Explores two heights, with clocks running up to the turn of the third-ranked proposer.
+ * @param deviations the maximum number of deviations from a fair schedule
+ */
+export function twoHeights(deviations: number): ExploreOptions {
+  return { heights: 2, slots: 2, crashes: 0, deviations, progress: 'drained', ...NO_LIMIT }
+}
+
+/** A mutant that accepts half of the votes as a quorum. */
+class HalfQuorumRounds extends RankedRounds {
+  override addVote(vote: Vote): ReturnType<RankedRounds['addVote']> {
+    const failure = super.addVote(vote)
+    const record = this.peek(vote.height)
+    const hash = toHex(vote.hash)
+    const votes = (vote.kind === VOTE_FINALISE ? record?.finalise : record?.notarise)?.get(hash)
+    if (record === undefined || votes?.size !== QUORUM - 1 || vote.height <= this.tree.final.height) return failure
+    const certificate = certificateOf(vote.kind, vote.height, vote.hash, votes.inOrder())
+    if (vote.kind === VOTE_FINALISE) record.finalisation ??= certificate
+    else if (!record.notarisations.has(hash)) record.notarisations.set(hash, certificate)
+    this.markDirty()
+    return failure
+  }
+}
+
+export interface ExploreMutant {
+  name: string
+  breaks: string
+  finds: CheckedInvariant
+  options: ExploreOptions
+}
+
+const roundsOf = (name: string): typeof RankedRounds | undefined => MUTANTS.find(mutant => mutant.name === name)?.rounds
+
+/**
+ * Tastes that delay votes by three slots: replica 0 dislikes the blocks of replica 2, and replica 1
+ * dislikes those of replica 0.
+ */
+const tasteOf = (replica: number, proposer: number): number => ((replica === 0 && proposer === 2) || (replica === 1 && proposer === 0) ? 3 : 0)
+
+/** The model checker must find each of these bugs, with the fewest possible steps or deviations. */
+export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
+  {
+    name: 'finalise-always',
+    breaks: 'R5: a validator votes to finalise although it has notarised another block',
+    finds: 'S5',
+    options: { ...ONE_HEIGHT, progress: 'none', rules: { rounds: roundsOf('finalise-always'), blind: true } }
+  },
+  {
+    name: 'finalise-always, to the end',
+    breaks: 'R5: as finalise-always, continued until two blocks of one height are final',
+    finds: 'S1',
+    options: { ...twoHeights(4), progress: 'none', onlyForks: true, rules: { rounds: roundsOf('finalise-always'), blind: true } }
+  },
+  {
+    name: 'half-is-enough',
+    breaks: 'R4: two of four votes count as a quorum',
+    finds: 'S3',
+    options: { ...ONE_HEIGHT, progress: 'none', quorum: QUORUM - 1, rules: { rounds: HalfQuorumRounds } }
+  },
+  {
+    name: 'no-disqualification',
+    breaks: 'R3: an equivocating proposer keeps blocking the ranks behind it',
+    finds: 'L1',
+    options: { ...ONE_HEIGHT, rules: { rounds: roundsOf('no-disqualification') } }
+  },
+  {
+    name: 'taste-in-comparison',
+    breaks: 'R3: taste decides which block is better',
+    finds: 'L1',
+    options: { ...ONE_HEIGHT, rules: { rounds: roundsOf('taste-in-comparison'), taste: tasteOf } }
+  },
+  { name: 'votes-forgotten', breaks: 'R6: vote records are lost in a crash', finds: 'S5', options: { ...ONE_CRASH, progress: 'none', rules: { forgetful: true } } },
+  {
+    name: 'certificates-forgotten',
+    breaks: 'R6: a finalise vote survives a crash, but the certificate that justifies it does not',
+    finds: 'L1',
+    options: { ...ONE_CRASH, rules: { losesCertificates: true } }
+  }
+]
+
+/**
+ * The real rules must stay live (R8) under the same tastes that stall the `taste-in-comparison`
+ * mutant.
+ */
+export const ONE_HEIGHT_WITH_TASTES: ExploreOptions = { ...ONE_HEIGHT, rules: { taste: tasteOf } }

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest'
+import { defaultRoom } from '../testing/defaultRoom'
+
+it('fetches the branch of a checkpoint, including missing bodies, even when the orphan limit is reached', () => {
+  // With a limit of zero, every proposer has reached it.
+  const mutant = { limits: { orphans: { blocks: 256, parentsPerProposer: 0 } } }
+  const room = defaultRoom(4, { mutant, visitors: false, recovery: 'none' }, [], {
+    randomFor: () => room.sim.network.random,
+    // These replies would deliver a short branch parent first, so that no block is an orphan.
+    withholds: (_from, kind) => kind === 'roundsReply',
+    intercept: () => ({ changed: null, isSilenced: false, isDouble: false, isLost: false, lateMs: 0, sent: () => undefined, random: room.sim.network.random })
+  })
+  room.pass(6)
+  for (const node of [2, 3]) room.sim.crash(node, null)
+  const cut = room.sim.partition([0])
+  room.pass(60)
+  room.sim.heal(cut)
+  room.pass(5)
+  expect(room.core(1).tree.get(room.core(0).head().hash)).toBeUndefined()
+  room.sim.submit(0, { kind: 'reanchor' })
+  room.pass(20)
+  expect(room.height(1)).toBeGreaterThan(room.checkpoints[0])
+})

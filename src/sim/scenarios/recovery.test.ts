@@ -1,0 +1,233 @@
+/**
+ * Tests recovery (R13 to R15) with default settings. The simulator's checkers fail a test at the
+ * first conflicting final block.
+ */
+import { describe, expect, it } from 'vitest'
+import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import { VOTE_FINALISE } from '../../core/schema'
+import { signVote } from '../../core/crypto/signing'
+import { pauseView } from '../../node/views/pauseView'
+import { defaultRoom, range } from '../testing/defaultRoom'
+
+/** Creates a room in which a server and `count - 1` visitors are all validators. */
+function votingRoom(count: number, changes = {}, spareNodes = 0) {
+  const room = defaultRoom(count + spareNodes, changes)
+  room.join(range(1, count - 1))
+  room.pass(24)
+  expect(room.core(0).presence(room.sim.now).validators).toBe(count)
+  return room
+}
+
+const pauseAt = (room, node) => pauseView(room.core(node), room.sim.now, () => 'name')
+const expectOneChain = (room, nodes) => expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
+
+describe('a server that is partitioned from the majority', () => {
+  it('pauses during the partition, lists the missing validators, and then catches up', () => {
+    const room = votingRoom(7)
+    const partition = room.sim.partition([0, 1])
+    room.pass(10)
+    expect(room.blockCountDelta(0, 140)).toBe(0)
+    expect(pauseAt(room, 0).missing).toHaveLength(5)
+    expect(pauseAt(room, 2)).toBeNull()
+    room.sim.heal(partition)
+    room.pass(20)
+    expect([room.checkpoints, pauseAt(room, 0)]).toEqual([[], null])
+    expectOneChain(room, range(0, 6))
+  })
+
+  it('does not restart the chain for a newcomer after the class continued without it and left', () => {
+    const room = votingRoom(5, {}, 1)
+    room.sim.crash(0, null, 'kept')
+    room.pass(20)
+    room.leave(range(1, 4))
+    room.join([0, 5])
+    expect(room.blockCountDelta(0, 150)).toBe(0)
+    expect(pauseAt(room, 0).newcomers).toBe(1)
+    room.join(range(1, 4))
+    expect(room.blockCountDelta(0, 40)).toBeGreaterThan(15)
+    expect(room.checkpoints).toEqual([])
+  })
+
+  it('does not count time spent alone towards --anchor-after', () => {
+    const room = votingRoom(5, { anchorAfterMs: 30_000, latencyMs: [100, 200] })
+    const partition = room.sim.partition([0])
+    room.sim.give(0, { type: 'links', peers: [] })
+    room.pass(50)
+    room.sim.heal(partition)
+    room.sim.give(0, { type: 'links', peers: ['1', '2', '3', '4'] })
+    room.pass(15)
+    expect(room.checkpoints).toEqual([])
+    expectOneChain(room, range(0, 4))
+  })
+
+  it.each([
+    ['does not count a peer on its own machine', ['1'], 0],
+    ['counts a peer on another machine', [], 1]
+  ])('%s towards --anchor-after', (_, local, checkpoints) => {
+    // Two abstentions of seven are too few for automatic recovery.
+    const room = votingRoom(7, { anchorAfterMs: 30_000 })
+    room.sim.partition([0, 1])
+    room.sim.partition([2, 3])
+    room.sim.give(0, { type: 'links', peers: ['1'], local })
+    room.pass(60)
+    expect(room.checkpoints).toHaveLength(checkpoints)
+  })
+
+  it('does not recover from an old copy of its database', () => {
+    const room = defaultRoom(6)
+    room.pass(10)
+    // The simulator's backup is the database as of the last start.
+    room.sim.crash(0, 500, 'kept')
+    room.pass(5)
+    room.join(range(1, 4))
+    room.pass(30)
+    room.sim.crash(0, null, 'kept')
+    room.sim.nodes[0].store.wipe(true)
+    const partition = room.sim.partition([0, 5])
+    room.join([0, 5])
+    room.pass(40)
+    room.sim.heal(partition)
+    room.pass(40)
+    expect(room.checkpoints).toEqual([])
+    expectOneChain(room, range(0, 4))
+  })
+})
+
+describe('recovery modes', () => {
+  it.each([
+    // Columns: mode, validators, validators that crash, whether the chain recovers.
+    ['crash-safe', 6, 4, true],
+    ['crash-safe', 7, 5, false],
+    ['proven', 6, 3, true],
+    ['proven', 6, 4, false],
+    ['none', 6, 2, false]
+  ])('%s with %i validators of which %i crash recovers: %s', (recovery, count, vanishing, recovers) => {
+    const room = votingRoom(count, { recovery })
+    for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
+    room.pass(12)
+    expect(room.blockCountDelta(0, 20) > 0).toBe(recovers)
+    expect(pauseAt(room, 0) === null).toBe(recovers)
+  })
+
+  it.each([
+    [4, 1],
+    [7, 2]
+  ])('an invited room of %i tolerates %i Byzantine validators that abstain on one side and vote on the other', (members, byzantine) => {
+    const nodes = members + byzantine
+    const plan = range(members - byzantine, nodes - 1).map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
+    const room = defaultRoom(nodes, { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4, byzantine, clones: byzantine }, plan)
+    room.pass(15)
+    room.sim.partition([0, ...range(members - byzantine, members - 1)])
+    expect(room.blockCountDelta(1, 30)).toBeGreaterThan(5)
+    expect(room.checkpoints).toEqual([])
+  })
+
+  it('a peer that claims to be one block ahead does not hold up recovery', () => {
+    const plan = [
+      { kind: 'visit', node: 5, writes: 'kept', at: 0, until: 600_000 },
+      { kind: 'liar', node: 5, lie: 'height', at: 20_000 }
+    ]
+    const room = defaultRoom(6, { byzantine: 1 }, plan)
+    room.sim.nodes[5].adversary.random = { between: () => 1 }
+    room.join(range(1, 4))
+    room.pass(24)
+    for (const node of [2, 3, 4]) room.sim.crash(node, null)
+    room.pass(12)
+    expect(room.blockCountDelta(0, 10)).toBeGreaterThan(2)
+  })
+})
+
+describe('a restarted authority', () => {
+  it('does not count a late copy of a goodbye that it has released', () => {
+    const room = votingRoom(4, { latencyMs: [20, 40] })
+    let goodbye = null
+    room.observer.sent = ({ from, message }) => {
+      if (from === 1 && message.reading.decoded.value.kind === 'rest') goodbye ??= message.reading.decoded.value
+    }
+    room.leave([1], 300)
+    room.pass(2)
+    expect([goodbye === null, room.core(1).rounds.abstention]).toEqual([false, null])
+    room.sim.partition([0])
+    room.sim.crash(0, 1000, 'kept')
+    room.pass(1.5)
+    room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
+    expect(room.blockCountDelta(2, 30)).toBeGreaterThan(5)
+    expect(room.checkpoints).toEqual([])
+  })
+
+  it.each([1, 2, 3])('does not count its own abstention below a height at which it has voted (seed %i)', seed => {
+    const HEIGHT = 15
+    let isLossy = true
+    // Node 1 stays in round HEIGHT. The server votes in the next round but cannot prove it later.
+    const isLost = (to, { kind, value }) => {
+      const height = (kind === 'announce' ? value.header.height : ['vote', 'certificate'].includes(kind) && value.height) || 0
+      if (!isLossy || height < HEIGHT || to > 1) return false
+      if (to === 1) return kind !== 'announce' || height > HEIGHT
+      return height === HEIGHT ? kind !== 'announce' || value.header.rank === 0 : kind === 'vote' && value.kind === VOTE_FINALISE
+    }
+    const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
+    const room = defaultRoom(4, { seed, latencyMs: [20, 40] }, [], {
+      randomFor: () => room.sim.network.random,
+      withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= HEIGHT - 1,
+      intercept: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
+    })
+    room.join([1, 2, 3])
+    for (let step = 0; step < 3000 && room.height(2) <= HEIGHT; step++) room.pass(0.02)
+    room.sim.partition([0, 1])
+    isLossy = false
+    room.sim.crash(0, 1000, 'kept')
+    room.pass(30)
+    expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([HEIGHT, HEIGHT + 1, []])
+  })
+})
+
+describe('a room whose server has stopped', () => {
+  it('continues when a validator leaves and returns', () => {
+    const room = votingRoom(5)
+    room.sim.crash(0, null, 'kept')
+    room.pass(10)
+    room.leave([4], 3000)
+    room.pass(10)
+    expect(room.blockCountDelta(1, 20)).toBeGreaterThan(5)
+  })
+
+  it('continues when the server stopped just after a recovery', () => {
+    const room = votingRoom(7)
+    const partition = room.sim.partition([4, 5, 6])
+    for (let step = 0; step < 600 && room.core(1).rounds.abstention === null; step++) room.pass(0.05)
+    room.pass(0.4)
+    room.sim.crash(0, null, 'kept')
+    room.sim.heal(partition)
+    room.pass(20)
+    expect(room.checkpoints).toHaveLength(1)
+    expect(room.blockCountDelta(1, 20)).toBeGreaterThan(5)
+  })
+})
+
+it('applies a pending checkpoint before counting the old validator set\'s votes for the block that carries it', () => {
+  const room = votingRoom(4)
+  // Advance to a time between two blocks.
+  room.pass(1)
+  room.sim.partition([3])
+  for (const node of [1, 2]) room.sim.crash(node, null)
+  const server = room.core(0)
+  const lagging = room.core(3)
+  const base = server.tree.final
+  for (let step = 0; step < 300 && server.head() === base; step++) room.pass(0.1)
+  const target = server.head()
+  const [first, ...above] = server.tree.path(base, target)
+  room.sim.submit(0, { kind: 'reanchor' })
+  for (let step = 0; step < 300 && server.tree.final === target; step++) room.pass(0.1)
+  const carrier = server.tree.final
+  expect(carrier.parent).toBe(target.hash)
+  expect(lagging.rounds.setAt(carrier.height).total).toBe(4)
+
+  const gossip = (kind, value) => room.sim.give(3, { type: 'gossip', from: '0', message: { kind, value } })
+  const announce = ({ header, signature }, body) => gossip('announce', { header, signature, parentCertificate: [], body })
+  announce(first, [])
+  for (const block of [...above, carrier]) announce(block, [block.transactions])
+  for (const node of [1, 2, 3])
+    gossip('vote', signVote(server.networkId, { kind: VOTE_FINALISE, height: carrier.height, hash: carrier.hashBytes }, room.sim.nodes[node].signer))
+  announce(first, [first.transactions])
+  expect(lagging.tree.final.hash).toBe(target.hash)
+})

@@ -1,0 +1,51 @@
+/**
+ * Builds the scenario of the on-screen simulation: an endless, fault-free room with the family that
+ * the user chose.
+ */
+import type { Failure, Result, SimStart } from '../../bridge/api'
+import type { Signer } from '../../core/crypto/ed25519'
+import { FAMILIES, familyModule } from '../../core/families/registry'
+import type { NetworkOptions } from '../../core/chain/genesis'
+import { RULES_VERSION } from '../../core/state/version'
+import { foundersPlot } from '../../node/production/foundersPlot'
+import { STANDARD } from '../engine/scenario'
+import type { Scenario } from '../engine/scenario'
+
+/**
+ * The founders' plot sizes in leaves, assigned in rotation. A larger plot wins more often. All are
+ * small enough to hash before the first frame.
+ */
+const PLOT_LEAVES = [1024, 256, 512] as const
+
+function unknownFamily({ family, mode }: SimStart): Failure {
+  const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
+  return { ok: false, code: 'unknown-family', message: `Unknown family or mode “${[family, mode].join(' ').trim()}”. Choose one of: ${known}.` }
+}
+
+/**
+ * Registers the founders' plots in the genesis. Otherwise the first proofs would be possible only
+ * after the plots had matured.
+ */
+function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'> {
+  const plots = signers.map(({ publicKey }, i) => {
+    const leaves = PLOT_LEAVES[i % PLOT_LEAVES.length]!
+    return foundersPlot(publicKey, RULES_VERSION, leaves)
+  })
+  return { plots }
+}
+
+/** @returns the scenario, or an `unknown-family` failure that lists the available families */
+export function demoScenario(options: SimStart): Result<Scenario> {
+  const { seed, nodes, blockIntervalMs, slotMs, latencyMs, family } = options
+  const modes = familyModule(family)?.modes ?? []
+  const mode = options.mode === undefined ? 0 : modes.indexOf(options.mode)
+  if (modes[mode] === undefined) return unknownFamily(options)
+  const faultFree = { lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0, extraDelayMs: 0, clockOffsetMs: 0, clockDriftMilli: 0 }
+  const endless = { virtualMs: Infinity, healAtMs: 0 }
+  const chosen = { seed, family, mode, nodes, blockIntervalMs, slotMs, latencyMs, ...(family === 'spacetime' ? { genesis: foundersPlots } : {}) }
+  // Without recovery, a 3|2 split halts both sides, as the lessons teach.
+  return {
+    ok: true,
+    value: { ...STANDARD, recovery: 'none', ...faultFree, ...endless, ...chosen, byzantine: 0, transfersPerMinute: 6, socialPerMinute: 0, taste: false }
+  }
+}

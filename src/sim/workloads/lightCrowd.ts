@@ -1,0 +1,282 @@
+/**
+ * Runs light nodes alongside a simulation of full nodes, some of which send them forged replies.
+ * The light nodes use the same class as a browser tab. They only read from the full nodes, so they
+ * do not change the history of the run. Every head and value that a light node accepts is checked
+ * against the final chain.
+ */
+import { equalBytes, cachedHex } from '../../core/encoding/bytes'
+import { isLastOfEpoch } from '../../core/consensus/validatorSet'
+import { createInsecureSigner } from '../../core/crypto/insecureSigner'
+import type { SignatureCheck, Signer } from '../../core/crypto/ed25519'
+import { makeStateHeader } from '../../core/light/stateHeader'
+import type { StateHeader } from '../../core/light/schema'
+import { makeCertificate } from '../../core/consensus/certificates'
+import { assert, fail } from '../../core/result'
+import { VOTE_FINALISE } from '../../core/schema'
+import type { AgentRecord } from '../../core/schema'
+import { blockHash, signVote } from '../../core/crypto/signing'
+import { encodeMessage, messageBytes } from '../../core/encoding/wire'
+import type { MessageOf } from '../../core/encoding/wire'
+import { Ingress, isRejection } from '../../node/network/ingress'
+import { LightCore } from '../../node/light/lightCore'
+import type { LightEffect, LightInput } from '../../node/light/messages'
+import { answerProof, proofReply } from '../../node/light/proofService'
+import type { RequestName } from '../../node/full/messages'
+import type { Random } from '../engine/random'
+import type { SimNode, Simulation } from '../engine/simulation'
+
+/**
+ * The replies that a Byzantine server can send instead of the honest one:
+ * - `damaged`: a corrupted copy
+ * - `invented`: a self-consistent state that is signed by fake validators
+ * - `stale`: the oldest remembered reply
+ * - `other`: a random remembered reply, usually to a different request
+ */
+const FORGERIES = ['damaged', 'invented', 'stale', 'other'] as const
+type Forgery = (typeof FORGERIES)[number]
+
+/** Number of fake validator keys, enough to form a committee. */
+const FAKE_VALIDATOR_COUNT = 4
+/** The light nodes are stepped at this interval of virtual time. */
+const STEP_MS = 250
+/** Number of past replies that Byzantine servers retain for replay. */
+const MAX_PAST_REPLIES = 64
+
+interface SimLightNode {
+  core: LightCore
+  ingress: Ingress
+  wakeAt: number
+  /** The validators of the newest head, as a sorted and joined list of keys. */
+  members: string
+}
+
+/**
+ * A claim that a light node has accepted. It is checked once an honest full node has finalised its
+ * height.
+ */
+interface PendingCheck {
+  height: number
+  /** @returns a description of the mismatch, or null */
+  validate: (final: FinalSummary) => string | null
+}
+
+interface FinalSummary {
+  hash: string
+  stateRoot: string
+  records: ReadonlyMap<string, bigint>
+}
+
+export interface CrowdReport {
+  /**
+   * `heads` counts the accepted heads, and `changes` counts the validator set changes between
+   * consecutive heads.
+   */
+  heads: number
+  changes: number
+  /** The number of proved values that were accepted. */
+  values: number
+  /** The number of replies that Byzantine servers tried to forge. */
+  forgedReplies: number
+  /** Descriptions of false claims that a light node accepted. Any entry is a safety violation. */
+  wrong: string[]
+}
+
+export class LightCrowd {
+  readonly lights: SimLightNode[] = []
+  readonly report: CrowdReport = { heads: 0, changes: 0, values: 0, forgedReplies: 0, wrong: [] }
+  /** The blocks that honest full nodes have finalised, by height. */
+  readonly #final = new Map<number, FinalSummary>()
+  #pendingChecks: PendingCheck[] = []
+  readonly #pastReplies: Uint8Array[] = []
+  readonly #fakeValidators: Signer[]
+  readonly #random: Random
+  readonly #queue: { at: number; run: () => void }[] = []
+
+  /**
+   * @param count the number of light nodes
+   * @param byzantineServers the indices of the full nodes that forge replies to light nodes,
+   *   however they behave towards other full nodes
+   * @param verify verifies a signature
+   */
+  constructor(
+    private readonly simulation: Simulation,
+    count: number,
+    private readonly byzantineServers: ReadonlySet<number>,
+    private readonly verify: (check: SignatureCheck) => boolean,
+    random: Random
+  ) {
+    this.#random = random
+    this.#fakeValidators = Array.from({ length: FAKE_VALIDATOR_COUNT }, () => createInsecureSigner(random.bytes(32)))
+    for (let i = 0; i < count; i++) this.#join()
+  }
+
+  #join(): void {
+    const { genesis } = this.simulation
+    const core = new LightCore({ genesis, signer: createInsecureSigner(this.#random.bytes(32)), name: null })
+    const ingress = new Ingress({ networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false })
+    this.lights.push({ core, ingress, wakeAt: this.simulation.now, members: '' })
+    this.#handleInput(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
+  }
+
+  /** Advances the simulation and the light nodes together until `time`. */
+  runUntil(time: number): CrowdReport {
+    while (this.simulation.now < time) {
+      this.simulation.runUntil(Math.min(time, this.simulation.now + STEP_MS))
+      this.#recordFinalBlocks()
+      for (const due of this.#queue.splice(0)) due.run()
+      for (const light of this.lights) if (light.wakeAt <= this.simulation.now) this.#handleInput(light, { type: 'tick' })
+    }
+    return this.report
+  }
+
+  // --------------------------------------------------------------------------------------- checker
+
+  #recordFinalBlocks(): void {
+    for (const node of this.simulation.nodes) {
+      if (!this.simulation.isHonest(node)) continue
+      let entry = node.core.tree.get(node.core.tree.final.hash)
+      while (entry !== undefined && entry.height > 0 && !this.#final.has(entry.height)) {
+        const { state } = entry
+        if (state !== null) {
+          const records = new Map(state.agents().map(({ publicKey, balance }) => [cachedHex(publicKey), balance] as const))
+          this.#final.set(entry.height, { hash: entry.hash, stateRoot: cachedHex(state.root), records })
+        }
+        entry = node.core.tree.get(entry.parent)
+      }
+    }
+    const newest = Math.max(0, ...this.#final.keys())
+    const due = this.#pendingChecks.filter(({ height }) => height <= newest)
+    this.#pendingChecks = this.#pendingChecks.filter(({ height }) => height > newest)
+    for (const { height, validate } of due) {
+      const final = this.#final.get(height)
+      const wrong = final === undefined ? `no honest node has finalised height ${height}` : validate(final)
+      if (wrong !== null) this.report.wrong.push(wrong)
+    }
+  }
+
+  #checkHead(light: SimLightNode): void {
+    const { head } = light.core
+    const [hash, stateRoot] = [cachedHex(head.hash), cachedHex(head.stateRoot)]
+    this.report.heads++
+    const members = [...head.sets[0]!.weights.keys()].sort().join()
+    if (light.members !== '' && light.members !== members) this.report.changes++
+    light.members = members
+    const validate = (final: FinalSummary) => (final.hash === hash && final.stateRoot === stateRoot ? null : `accepted a head at height ${head.height} that is not the final block`)
+    this.#pendingChecks.push({ height: head.height, validate })
+  }
+
+  #checkRecords(height: number, records: readonly AgentRecord[]): void {
+    this.report.values += records.length
+    const validate = (final: FinalSummary) =>
+      records.every(({ publicKey, balance }) => final.records.get(cachedHex(publicKey)) === balance) ? null : `accepted a balance at height ${height} that differs from the final state`
+    this.#pendingChecks.push({ height, validate })
+  }
+
+  // ----------------------------------------------------------------------------------- light nodes
+
+  #handleInput(light: SimLightNode, input: LightInput): void {
+    const before = light.core.registry
+    for (const effect of light.core.handle(input, this.simulation.now)) this.#perform(light, effect)
+    const { registry } = light.core
+    if (registry !== null && registry !== before) this.#checkRecords(registry.height, registry.records)
+  }
+
+  #perform(light: SimLightNode, effect: LightEffect): void {
+    if (effect.type === 'wake') light.wakeAt = effect.at
+    else if (effect.type === 'event' && effect.event.kind === 'head') this.#checkHead(light)
+    else if (effect.type === 'event' && effect.event.kind === 'fork') this.report.wrong.push(`a fork at height ${effect.event.height}`)
+    else if (effect.type === 'request') this.#queue.push({ at: this.simulation.now, run: () => this.#sendRequest(light, effect) })
+  }
+
+  #sendRequest(light: SimLightNode, { id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
+    const node = this.simulation.nodes[Number(to)]
+    assert(node !== undefined, 'light nodes must only send requests to existing nodes')
+    const isUnreachable = !node.online || node.frozenUntil > this.simulation.now
+    const answer = isUnreachable ? null : this.#answer(node, asked.kind, messageBytes(asked))
+    if (answer === null) return this.#handleInput(light, { type: 'reply', id, from: to, result: fail('timeout') })
+    const opened = light.ingress.openReply(asked.kind, answer)
+    const message = isRejection(opened)
+      ? opened
+      : light.ingress.admit(
+          opened,
+          opened.checks.map(check => this.verify(check))
+        )
+    this.#handleInput(light, { type: 'reply', id, from: to, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+  }
+
+  #answer(node: SimNode, name: RequestName, bytes: Uint8Array): Uint8Array | null {
+    const opened = node.ingress.openRequest('light', bytes, this.simulation.now)
+    if (isRejection(opened)) return null
+    const honest = honestAnswer(node, opened.message)
+    if (honest === null) return null
+    if (!this.byzantineServers.has(node.index) || name === 'helloRequest') return honest
+    this.report.forgedReplies++
+    return this.#forgeReply(node, opened.message, honest, this.#random.pick(FORGERIES))
+  }
+
+  // -------------------------------------------------------------------------------- forged replies
+
+  #forgeReply(node: SimNode, message: MessageOf<RequestName>, honest: Uint8Array, forgery: Forgery): Uint8Array {
+    this.#pastReplies.push(honest)
+    if (this.#pastReplies.length > MAX_PAST_REPLIES) this.#pastReplies.shift()
+    if (forgery === 'damaged') return honest.with(1 + this.#random.below(honest.length - 1), this.#random.below(256))
+    if (forgery === 'invented') return this.#inventedAnswer(node, message) ?? honest
+    return forgery === 'stale' ? this.#pastReplies[0]! : this.#random.pick(this.#pastReplies)
+  }
+
+  /**
+   * Forges a state with fake validators and an inflated balance, certified by those same
+   * validators. The reply is self-consistent, but does not link to the light node's trusted header
+   * chain.
+   */
+  #inventedAnswer(node: SimNode, message: MessageOf<RequestName>): Uint8Array | null {
+    const { final } = node.core.tree
+    const { epochLength, lookahead } = this.simulation.genesis
+    if (final.state === null || final.height === 0 || isLastOfEpoch(final.height, epochLength)) return null
+    const edit = final.state.edit()
+    const validators = this.#fakeValidators.map(({ publicKey }) => ({ publicKey, weight: 1 }))
+    edit.decideSets(
+      Math.floor((final.height - 1) / epochLength),
+      Array.from({ length: lookahead + 1 }, () => validators)
+    )
+    edit.update(node.signer.publicKey, { balance: 10n ** 15n })
+    const state = edit.finish()
+    const header = { ...final.header, stateRoot: state.root }
+    const hash = blockHash(node.core.networkId, header)
+    const votes = new Map(
+      this.#fakeValidators.map(
+        signer => [cachedHex(signer.publicKey), signVote(node.core.networkId, { kind: VOTE_FINALISE, height: header.height, hash }, signer)] as const
+      )
+    )
+    const shown = makeStateHeader(header, state, makeCertificate(VOTE_FINALISE, header.height, hash, votes))
+    return message.kind === 'stateHeaderRequest' ? encodeMessage('stateHeaderReply', { headers: [shown] }) : this.#inventedProof(node, message, shown)
+  }
+
+  /** Attaches the forged header to an honest proof. */
+  #inventedProof(node: SimNode, message: MessageOf<RequestName>, header: StateHeader): Uint8Array | null {
+    if (message.kind !== 'proofRequest') return null
+    const { proof } = proofReply(node.core, message.value.subject)
+    return proof[0] === undefined ? null : encodeMessage('proofReply', { proof: [{ ...proof[0], header }], code: new Uint8Array(0) })
+  }
+}
+
+function honestAnswer(node: SimNode, message: MessageOf<RequestName>): Uint8Array | null {
+  const { core } = node
+  switch (message.kind) {
+    case 'helloRequest': {
+      const { final } = core.tree
+      const heights = { height: core.head().height, finalHeight: final.height, finalHash: final.hashBytes }
+      return equalBytes(message.value.networkId, core.networkId)
+        ? encodeMessage('helloReply', { ...message.value, role: 1, publicKey: core.publicKey, ...heights })
+        : null
+    }
+    case 'stateHeaderRequest':
+      return encodeMessage('stateHeaderReply', { headers: core.light.stateHeader(message.value) })
+    case 'proofRequest':
+      return answerProof(core, message.value.subject)
+    case 'submitRequest':
+      return encodeMessage('submitReply', { accepted: 0 })
+    default:
+      return null
+  }
+}

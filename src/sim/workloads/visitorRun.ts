@@ -1,0 +1,73 @@
+/** Builds the scenario and fault plan for a room that visitors join and leave. */
+import type { Fault } from '../faults/faultPlan'
+import type { Run } from '../engine/runFile'
+import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import type { Scenario } from '../engine/scenario'
+import { planVisits } from './visits'
+import type { HabitName } from './visits'
+
+/**
+ * The longest that an occupied room may go without a final block when visitors join and leave one
+ * at a time (L7).
+ */
+const PAUSE_LIMIT_MS = 30_000
+/**
+ * The same limit for runs in which more than two thirds of the voting weight may be absent, which
+ * only a timeout can detect. This happens when whole groups disappear, or when a Sybil attacker
+ * registers keys that no node runs. Registration is open, so such an attacker can exceed f.
+ */
+const CROWD_PAUSE_LIMIT_MS = 150_000
+const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
+/**
+ * A Byzantine node joins early, behaves honestly until it is a validator, and stays until the end.
+ */
+const ADVERSARY_JOIN_MS = 10_000
+const ATTACK_START_MS = 60_000
+/** Assumed time for an open page to notice that the server has a new room and to join it, ms. */
+const REJOIN_MS = 5000
+/** Added to the seed for each new room, so that each room has its own genesis. */
+const SEED_STEP = 1_000_003
+
+export type VisitOptions = Pick<Scenario, 'seed' | 'family' | 'mode' | 'byzantine' | 'liars' | 'virtualMs' | 'rules'> & { habits: readonly HabitName[] }
+
+export function createVisitorRun({ habits, ...options }: VisitOptions): Run {
+  const { seed, byzantine, liars: adversaries, virtualMs } = options
+  const { nodes, plan } = planVisits(seed, virtualMs, habits)
+  const behaviours = Array.from({ length: byzantine }, (_, i) => adversaries[(seed + nodes + i) % adversaries.length]!)
+  behaviours.forEach((behaviour, i) => {
+    plan.push({ kind: 'visit', node: nodes + i, writes: 'kept', at: ADVERSARY_JOIN_MS, until: virtualMs })
+    plan.push({ kind: 'liar', node: nodes + i, lie: behaviour, at: ATTACK_START_MS })
+  })
+  const canLoseSupermajority = behaviours.includes('sybil') || habits.some(habit => CROWD_HABITS.includes(habit))
+  const scenario: Scenario = {
+    ...STANDARD,
+    ...FAULT_FREE,
+    clockOffsetMs: STANDARD.clockOffsetMs,
+    transfersPerMinute: 0,
+    socialPerMinute: 0,
+    visitors: true,
+    singleProposal: true,
+    pauseLimitMs: canLoseSupermajority ? CROWD_PAUSE_LIMIT_MS : PAUSE_LIMIT_MS,
+    ...options,
+    nodes: nodes + byzantine,
+    healAtMs: virtualMs
+  }
+  return { scenario, plan }
+}
+
+/**
+ * Returns the remainder of a run in a new room with its own genesis. Visitors who are present join
+ * the new room.
+ * @param openedAt The time since the start of the run, in ms.
+ * @param count The number of the new room, starting at 1.
+ */
+export function nextRoom({ scenario, plan }: Run, openedAt: number, count: number): Run {
+  const virtualMs = scenario.virtualMs - openedAt
+  const remaining = plan.flatMap((fault): Fault[] => {
+    const at = fault.at - openedAt
+    if (!('until' in fault)) return at >= 0 || fault.kind === 'liar' ? [{ ...fault, at: Math.max(0, at) }] : []
+    const span = { at: at >= 0 ? at : fault.kind === 'visit' ? REJOIN_MS : 0, until: fault.until - openedAt }
+    return span.until > span.at ? [{ ...fault, ...span }] : []
+  })
+  return { scenario: { ...scenario, seed: scenario.seed + count * SEED_STEP, virtualMs, healAtMs: virtualMs }, plan: remaining }
+}

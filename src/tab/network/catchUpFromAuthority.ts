@@ -1,0 +1,45 @@
+/**
+ * A node that rejoins a room which has continued without it accepts messages only from the room's
+ * authority until it has caught up. Other peers may still be on the node's old chain and would lead
+ * it back there.
+ */
+import type { NodeSlices } from '../../bridge/views'
+import type { PeerId } from '../../node/ports'
+import type { DeferredNetwork } from './deferredNetwork'
+
+/** How often to check whether the node has caught up. */
+const POLL_INTERVAL_MS = 500
+/**
+ * The node counts as caught up within this many final blocks of the authority, since any peer can
+ * be slightly ahead.
+ */
+const MAX_LAG_BLOCKS = 2
+/** If the authority is unreachable for this long, the node falls back to the other peers. */
+const AUTHORITY_TIMEOUT_MS = 30_000
+
+interface SyncingNode {
+  status(): { finalHeight: number }
+  slices(): Pick<NodeSlices, 'peers'>
+}
+
+/**
+ * Lifts the network's restriction to `authority` once the node has caught up or the authority has
+ * timed out.
+ * @returns a function that stops the polling without lifting the restriction
+ */
+export function catchUpFromAuthority(authority: PeerId, network: DeferredNetwork, node: SyncingNode): () => void {
+  let seenAt = Date.now()
+  const liftRestriction = (): void => {
+    clearInterval(timer)
+    network.restrictTo(null)
+  }
+  const poll = (): void => {
+    const peer = node.slices().peers.find(({ peerId }) => peerId === authority)
+    if (peer !== undefined) seenAt = Date.now()
+    const { finalHeight } = node.status()
+    const hasCaughtUp = peer?.finalHeight != null && finalHeight > 0 && finalHeight >= peer.finalHeight - MAX_LAG_BLOCKS
+    if (hasCaughtUp || Date.now() > seenAt + AUTHORITY_TIMEOUT_MS) liftRestriction()
+  }
+  const timer = setInterval(poll, POLL_INTERVAL_MS)
+  return () => clearInterval(timer)
+}

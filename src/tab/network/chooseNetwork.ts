@@ -1,0 +1,28 @@
+/**
+ * Chooses the network that a tab joins: the one named by a link or by the server, or else this
+ * origin's own network, which the first tab creates.
+ */
+import type { StartOptions } from '../../bridge/api'
+import type { Limitation } from '../../bridge/views'
+import { fromHex, toHex } from '../../core/encoding/bytes'
+import { decodeGenesis } from '../../core/chain/genesis'
+import { networkIdOf } from '../../core/crypto/signing'
+import { knownNetworks } from '../../platform/browser/originDb'
+import type { ChosenNetwork } from './originNetwork'
+import { openOriginNetwork } from './originNetwork'
+import type { StorageWait } from '../storage/storageWait'
+
+export async function chooseNetwork(options: StartOptions, limitations: Limitation[], wait: StorageWait): Promise<ChosenNetwork> {
+  const givenGenesis = options.genesis === null ? null : fromHex(options.genesis)
+  const decoded = givenGenesis === null ? null : decodeGenesis(givenGenesis)
+  if (givenGenesis !== null && decoded?.ok) {
+    const networkId = toHex(networkIdOf(decoded.value))
+    if (options.networkId === null || options.networkId === networkId) return { networkId, genesis: givenGenesis, founder: null }
+  }
+  if (options.networkId !== null) {
+    const networks = options.temporary ? [] : await wait.for(knownNetworks()).catch(() => [])
+    const known = networks.find(network => network.networkId === options.networkId)
+    return { networkId: options.networkId, genesis: known?.genesis ?? null, founder: null }
+  }
+  return wait.for(openOriginNetwork(options, limitations))
+}

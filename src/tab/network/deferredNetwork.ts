@@ -1,0 +1,104 @@
+/**
+ * A `Network` wrapper that can go online before the node exists. A room link identifies a network
+ * only by its hash, so the genesis must first be fetched from a peer. Until the node attaches its
+ * handlers, gossip is ignored and requests are rejected.
+ */
+import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
+import { checkGenesis } from '../../core/chain/genesis'
+import { equalBytes } from '../../core/encoding/bytes'
+import { encode } from '../../core/encoding/codec'
+import { Genesis } from '../../core/schema'
+import { networkIdOf } from '../../core/crypto/signing'
+import { RULES_VERSION } from '../../core/state/version'
+import { RequestError } from '../../node/ports'
+import type { Network, NetworkHandlers, PeerId, PeerLink } from '../../node/ports'
+import { outdatedFailure } from '../startFailure'
+
+/**
+ * Timeout for a genesis request. A peer that has the genesis replies immediately, so a slow peer
+ * can be skipped.
+ */
+const GENESIS_TIMEOUT_MS = 4000
+
+const idleHandlers: NetworkHandlers = {
+  onGossip: async () => 'ignore',
+  onRequest: async () => Promise.reject(new RequestError('refused', 'this node is still starting')),
+  onLinks: () => undefined
+}
+
+export class DeferredNetwork implements Network {
+  #handlers: NetworkHandlers = idleHandlers
+  #started: Promise<void> | null = null
+  #linkWaiters: (() => void)[] = []
+  /** The only peer whose messages are accepted, or null to accept all peers. */
+  #onlyPeer: PeerId | null = null
+
+  constructor(readonly inner: Network) {}
+
+  get peerId(): PeerId {
+    return this.inner.peerId
+  }
+
+  /** Starts the underlying network without a node attached. */
+  open(): Promise<void> {
+    this.#started ??= this.inner.start({
+      onGossip: async (from, topic, bytes) => (this.#isAllowed(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore'),
+      onRequest: (from, bytes) => (this.#isAllowed(from) ? this.#handlers : idleHandlers).onRequest(from, bytes),
+      onLinks: () => {
+        for (const wake of this.#linkWaiters.splice(0)) wake()
+        this.#handlers.onLinks(this.links())
+      }
+    })
+    return this.#started
+  }
+
+  /** Hides all peers except `peer` from the node. Pass null to lift the restriction. */
+  restrictTo(peer: PeerId | null): void {
+    this.#onlyPeer = peer
+    this.#handlers.onLinks(this.links())
+  }
+
+  readonly #isAllowed = (peer: PeerId): boolean => this.#onlyPeer === null || peer === this.#onlyPeer
+
+  async start(handlers: NetworkHandlers): Promise<void> {
+    this.#handlers = handlers
+    await this.open()
+    handlers.onLinks(this.links())
+  }
+
+  /**
+   * Asks each peer for the network's genesis until one provides it. The peer need not be trusted,
+   * because the genesis is checked against the network id.
+   */
+  async fetchGenesis(networkId: Uint8Array): Promise<Uint8Array> {
+    await this.open()
+    const asked = new Set<PeerId>()
+    for (;;) {
+      for (const { peerId } of this.inner.links()) {
+        if (asked.has(peerId)) continue
+        const genesis = await this.#requestGenesis(peerId, networkId)
+        if (genesis !== null) return genesis
+        asked.add(peerId)
+      }
+      await new Promise<void>(resolve => this.#linkWaiters.push(resolve))
+    }
+  }
+
+  async #requestGenesis(peer: PeerId, networkId: Uint8Array): Promise<Uint8Array | null> {
+    const bytes = await this.inner.request(peer, encodeMessage('genesisRequest', { networkId }), GENESIS_TIMEOUT_MS).catch(() => null)
+    const reply = bytes === null ? null : decodeMessage(bytes, ['genesisReply'])
+    const genesis = reply?.ok ? reply.value.value.genesis[0] : undefined
+    if (genesis === undefined || !equalBytes(networkIdOf(genesis), networkId)) return null
+    if (genesis.schemaVersion > RULES_VERSION) throw outdatedFailure()
+    if (!checkGenesis(genesis).ok) return null
+    return encode(Genesis, genesis)
+  }
+
+  publish: Network['publish'] = (topic, bytes) => this.inner.publish(topic, bytes)
+  request: Network['request'] = (peer, bytes, timeoutMs) => this.inner.request(peer, bytes, timeoutMs)
+  links = (): PeerLink[] => this.inner.links().filter(({ peerId }) => this.#isAllowed(peerId))
+  info: Network['info'] = () => this.inner.info()
+  cut: Network['cut'] = peers => this.inner.cut(peers)
+  penalise: Network['penalise'] = (peer, reason) => this.inner.penalise(peer, reason)
+  stop: Network['stop'] = () => this.inner.stop()
+}

@@ -1,0 +1,121 @@
+/**
+ * Exports and imports node files and key files for this browser's databases. A file is fully
+ * verified before anything is written.
+ */
+import type { ImportedNode, Result } from '../../bridge/api'
+import { checkPassphrase, SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
+import { VerificationCache } from '../../core/crypto/verificationCache'
+import { createAsyncVerifier } from '../../core/crypto/verifier'
+import { readKeyFile, importWatermark, writeKeyFile } from '../../node/storage/keyFile'
+import { agentIdText } from '../../node/storage/watermarkFileName'
+import { exportNode, storeNodeContents, readNodeFile } from '../../node/storage/nodeFile'
+import type { NodeContents } from '../../node/storage/nodeFile'
+import { storedIdentity } from '../../node/storage/storedIdentity'
+import type { Identity, NodeStore } from '../../node/ports'
+import { rememberNetwork } from '../../platform/browser/originDb'
+import { createWebCryptoFastVerifier } from '../../platform/crypto/webCryptoFast'
+import { sealIdentity } from './keyProtection'
+import { createIdentity } from '../identity'
+import { openSlotStore } from './openStore'
+
+/** How long an export waits for the block in progress to become final. */
+const SETTLE_TIMEOUT_MS = 10_000
+/** How often an export is retried, often enough to hit the gap between two blocks. */
+const RETRY_INTERVAL_MS = 100
+
+/** Returns the text of a key file, which holds the key but no chain. */
+export async function exportKeyFile(store: NodeStore, networkId: string): Promise<string> {
+  return writeKeyFile(await storedIdentity(store), networkId, await store.signingWatermark())
+}
+
+/**
+ * Replaces the store's key with the one in a key file.
+ * @param passphrase the passphrase of the current key, which is also applied to the new key; null
+ *   if the key is unencrypted
+ * @returns a `bad-key` failure, or the agent id in effect from the next start together with the old
+ *   key's file
+ */
+export async function replaceKey(
+  store: NodeStore,
+  text: string,
+  networkId: string,
+  headHeight: number,
+  passphrase: string | null
+): Promise<Result<{ agentId: string; replaced: string }>> {
+  const file = readKeyFile(text)
+  if (!file.ok) return { ok: false, code: file.code, message: file.detail }
+  const { identity } = file.value
+  const replaced = await exportKeyFile(store, networkId)
+  await store.replaceIdentity(identity, importWatermark(file.value, networkId, headHeight), passphrase === null ? null : sealIdentity(identity, passphrase))
+  return { ok: true, value: { agentId: agentIdText(identity), replaced } }
+}
+
+/**
+ * Exports the store as a node file, waiting for a gap between blocks if necessary.
+ * @param isFinalising whether the node is finalising blocks. If the room has stalled, waiting is
+ *   pointless.
+ */
+export async function exportStore(store: NodeStore, withKey: boolean, passphrase: string | null, isFinalising: () => boolean): Promise<Result<Uint8Array>> {
+  const passphraseError = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
+  if (passphraseError !== null) return { ok: false, code: passphraseError.code, message: passphraseError.detail }
+  const random = crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
+  const choice = !withKey ? ({ kind: 'none' } as const) : passphrase === null ? ({ kind: 'plain' } as const) : ({ kind: 'sealed', passphrase, random } as const)
+  const deadline = Date.now() + SETTLE_TIMEOUT_MS
+  for (;;) {
+    const file = await exportNode(store, choice, isFinalising() && Date.now() < deadline)
+    if (file.ok) return file
+    if (file.code !== 'unsettled') return { ok: false, code: file.code, message: file.detail }
+    await new Promise(resolve => setTimeout(resolve, RETRY_INTERVAL_MS))
+  }
+}
+
+/** Exports the node of a network that this browser joined earlier. */
+export async function exportEarlierNetwork(networkId: string): Promise<Result<Uint8Array>> {
+  const { store, slot } = await openSlotStore(networkId)
+  try {
+    return await exportStore(store, (await store.sealedKey()) === null, null, () => false)
+  } finally {
+    await store.close()
+    await slot.release()
+  }
+}
+
+export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | null): Promise<Result<NodeContents>> {
+  const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: await createWebCryptoFastVerifier(globalThis.crypto.subtle) })
+  const file = await readNodeFile(bytes, passphrase, verifier, Date.now())
+  return file.ok ? file : { ok: false, code: file.code, message: file.detail }
+}
+
+/**
+ * Imports a node file into a store. No node may be running on the store.
+ * @param passphrase the passphrase of the current key, which is also applied to the imported key;
+ *   null if the key is unencrypted
+ * @param fallbackIdentity the identity to use if neither the store nor the file has a key; null to
+ *   generate one
+ */
+export async function importIntoStore(store: NodeStore, contents: NodeContents, passphrase: string | null, fallbackIdentity: Identity | null = null): Promise<ImportedNode> {
+  const protect = (key: Identity) => (passphrase === null ? null : sealIdentity(key, passphrase))
+  const identity = await storeNodeContents(store, contents, () => fallbackIdentity ?? createIdentity(null), protect)
+  await rememberNetwork(contents.networkId, contents.genesis, Date.now()).catch(() => undefined)
+  return { networkId: contents.networkId, finalHeight: contents.final.height, agentId: agentIdText(identity), replaced: null }
+}
+
+/** Returns the id of the agent whose key is in the store. */
+export const storedAgentId = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
+
+/**
+ * Imports a node file into a free slot of its network. An agent already stored in that slot is kept
+ * unless the file contains a key.
+ */
+export async function importIntoFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
+  const { store, slot } = await openSlotStore(contents.networkId)
+  try {
+    const locked = await store.sealedKey()
+    if (locked !== null)
+      return { ok: false, code: 'locked', message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.` }
+    return { ok: true, value: await importIntoStore(store, contents, null) }
+  } finally {
+    await store.close()
+    await slot.release()
+  }
+}

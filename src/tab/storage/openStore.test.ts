@@ -1,0 +1,119 @@
+import 'fake-indexeddb/auto'
+import { openDB } from 'idb'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { StartOptions } from '../../bridge/api'
+import type { Limitation } from '../../bridge/views'
+import { databaseName } from '../../platform/browser/idbStore'
+import { openOriginNetwork } from '../network/originNetwork'
+import { createIdentity } from '../identity'
+import { openStore } from './openStore'
+import { usableTransports } from '../network/usableTransports'
+
+let networks = 0
+let network = ''
+let limitations: Limitation[] = []
+
+beforeEach(() => {
+  network = (++networks).toString(16).padStart(16, 'f')
+  limitations = []
+  vi.stubGlobal('navigator', {})
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
+
+/**
+ * Opens and closes the store as a node would.
+ * @returns the agent's name and its slot
+ */
+async function visit(nameIfNew: string, temporary = false) {
+  const { store, slot } = await openStore(network, limitations, { temporary })
+  const { name } = await store.identity(() => createIdentity(nameIfNew))
+  await store.close()
+  await slot?.release()
+  return { name, slot: slot?.slot ?? 'memory' }
+}
+
+/** Makes opening fail for databases whose name starts with `prefix`. */
+function failOpening(prefix: string, error: DOMException) {
+  const open = indexedDB.open.bind(indexedDB)
+  return vi.spyOn(indexedDB, 'open').mockImplementation((name, version) => {
+    if (name.startsWith(prefix)) throw error
+    return open(name, version)
+  })
+}
+
+describe('the store of a starting node', () => {
+  it.each([
+    ['QuotaExceededError', 'full'],
+    ['UnknownError', 'unavailable'],
+    ['VersionError', 'unavailable'],
+    ['AbortError', 'closed']
+  ])('fails on %s and keeps the same agent for the next attempt', async (name, code) => {
+    await visit('Ada')
+    const failing = failOpening('quorumble/', new DOMException('failed', name))
+    await expect(visit('Bob')).rejects.toMatchObject({ code })
+    failing.mockRestore()
+    expect(await visit('Bob')).toEqual({ name: 'Ada', slot: 0 })
+  })
+
+  it.each([
+    ['Firefox', new DOMException('The operation is insecure.', 'SecurityError')],
+    ['Chromium', new DOMException('The user denied permission to access the database.', 'UnknownError')]
+  ])('falls back to memory and reports this when %s blocks site data', async (_, error) => {
+    failOpening('', error)
+    expect(await visit('Ada')).toEqual({ name: 'Ada', slot: 'memory' })
+    expect(limitations).toMatchObject([{ effect: expect.stringContaining('does not let this site store data') }])
+  })
+
+  it('leaves the stored agent untouched when a temporary agent is requested', async () => {
+    await visit('Ada')
+    expect(await visit('Bob', true)).toEqual({ name: 'Bob', slot: 'memory' })
+    expect(await visit('Cy')).toEqual({ name: 'Ada', slot: 0 })
+  })
+
+  it('reports a full disk as the cause when the database cannot be created', async () => {
+    const create = IDBDatabase.prototype.createObjectStore
+    vi.spyOn(IDBDatabase.prototype, 'createObjectStore').mockImplementation(function (this: IDBDatabase, ...args) {
+      if (args[0] === 'chunks') throw new DOMException('no room', 'QuotaExceededError')
+      return create.apply(this, args)
+    })
+    await expect(visit('Ada')).rejects.toMatchObject({ code: 'full' })
+  })
+
+  it('waits for as long as another tab blocks the database', async () => {
+    await visit('Ada')
+    const name = databaseName(network, 0)
+    const otherTab = await openDB(name)
+    // An upgrade that is blocked holds up every later open. This one aborts, so nothing changes.
+    const upgrade = indexedDB.open(name, 99)
+    upgrade.onupgradeneeded = () => upgrade.transaction!.abort()
+    upgrade.onerror = event => event.preventDefault()
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const opens = vi.spyOn(indexedDB, 'open')
+    const visiting = visit('Bob')
+    await vi.waitFor(() => expect(opens).toHaveBeenCalledWith(name, expect.anything()), { timeout: 10_000 })
+    await vi.advanceTimersByTimeAsync(60_000)
+    otherTab.close()
+    expect(await visiting).toEqual({ name: 'Ada', slot: 0 })
+  })
+})
+
+it('does not create a second network when the stored one cannot be read', async () => {
+  const options = { name: null } as StartOptions
+  const { networkId } = await openOriginNetwork(options, limitations)
+  const failing = failOpening('', new DOMException('failed', 'UnknownError'))
+  await expect(openOriginNetwork(options, limitations)).rejects.toMatchObject({ code: 'unavailable' })
+  failing.mockRestore()
+  expect((await openOriginNetwork(options, limitations)).networkId).toBe(networkId)
+})
+
+it('uses only the server when BroadcastChannel is unavailable, and fails with the cause if there is no server', () => {
+  vi.stubGlobal('BroadcastChannel', undefined)
+  const options = { transports: { tab: true, webrtc: true, relay: true }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] } as StartOptions
+  expect(usableTransports(options, limitations)).toEqual({ tab: false, webrtc: true, relay: true })
+  expect(limitations).toMatchObject([{ what: 'Links between tabs' }])
+  expect(() => usableTransports({ ...options, relays: [] }, limitations)).toThrow('there is no server')
+})

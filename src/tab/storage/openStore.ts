@@ -1,0 +1,76 @@
+/**
+ * Opens the store of a tab's node, which is either the database of an identity slot or an in-memory
+ * store.
+ */
+import type { StartOptions } from '../../bridge/api'
+import type { Limitation } from '../../bridge/views'
+import { unlockStore } from '../../node/storage/keyLock'
+import { agentIdText, watermarkFileName } from '../../node/storage/watermarkFileName'
+import type { NodeStore } from '../../node/ports'
+import { isDenied } from '../../platform/browser/idbErrors'
+import { openIdbStore } from '../../platform/browser/idbStore'
+import { takeSlot } from '../../platform/browser/identitySlots'
+import type { HeldSlot, SlotRequest } from '../../platform/browser/identitySlots'
+import { opfsWatermarks, opfsOwnerRecord } from '../../platform/browser/externalFiles'
+import { MemoryStore } from '../../platform/memoryStore'
+import { LockedKeyError } from '../startFailure'
+
+const LOST_ON_RELOAD = 'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
+
+const DENIED: Limitation = {
+  what: 'Storage',
+  effect: `The browser does not let this site store data. ${LOST_ON_RELOAD}`,
+  remedy: 'Export the key on this screen to keep the agent. Then allow site data for this address and reload.'
+}
+
+const TEMPORARY: Limitation = {
+  what: 'Storage',
+  effect: `You joined as a temporary agent. ${LOST_ON_RELOAD}`,
+  remedy: 'Export the key on this screen to keep the agent. Reload to try this browser’s storage again.'
+}
+
+/** @throws StoreError */
+export async function openSlotStore(networkId: string, request?: SlotRequest): Promise<{ store: NodeStore; slot: HeldSlot }> {
+  const slot = await takeSlot(networkId, request)
+  try {
+    const ownerRecord = opfsOwnerRecord(slot.name.replaceAll('/', '-'), agentIdText)
+    return { store: await openIdbStore(networkId, slot.slot, { openWatermark: opfsWatermarks(watermarkFileName), ownerRecord }), slot }
+  } catch (error) {
+    await slot.release()
+    throw error
+  }
+}
+
+/**
+ * Uses memory only if the user asked for it or the browser stores nothing for this site. After any
+ * other failure a stored identity may exist, and a new one must not take its place.
+ * @param limitations receives the explanation if the store is in memory
+ * @returns a null `slot` for a store in memory
+ * @throws StoreError
+ */
+export async function openStore(
+  networkId: string,
+  limitations: Limitation[],
+  { temporary = false, ...request }: SlotRequest & Pick<StartOptions, 'temporary'>
+): Promise<{ store: NodeStore; slot: HeldSlot | null }> {
+  try {
+    if (!temporary) return await openSlotStore(networkId, request)
+  } catch (error) {
+    if (!isDenied(error)) throw error
+  }
+  limitations.push(temporary ? TEMPORARY : DENIED)
+  return { store: new MemoryStore(), slot: null }
+}
+
+/**
+ * Unlocks a store whose key is protected by a passphrase, or erases the store if the user chose to
+ * forget that key.
+ * @throws LockedKeyError
+ */
+export async function unlockKey(store: NodeStore, { passphrase, forget }: StartOptions): Promise<void> {
+  const sealed = await store.sealedKey()
+  if (sealed === null) return
+  if (forget === sealed.publicKey) return store.erase()
+  const opened = await unlockStore(store, passphrase)
+  if (!opened.ok) throw new LockedKeyError(opened.code, opened.detail, { publicKey: sealed.publicKey, name: sealed.name })
+}
