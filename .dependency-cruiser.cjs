@@ -7,7 +7,7 @@
 /** Tests are never bundled, so they may import whatever they test. */
 const TESTS = '[.]test[.]ts$'
 /** The simulator's command-line entry points, which start threads and print output. */
-const SIM_DRIVERS = '^src/sim/(cli|fuzz|testing/defaultRoom)[.]ts$'
+const SIM_DRIVERS = '^src/sim/(cli/main|cli/fuzz|testing/defaultRoom)[.]ts$'
 
 const npm = (/** @type {string[]} */ ...names) => names.map(name => `^node_modules/${name}`)
 /**
@@ -21,7 +21,7 @@ const P2P_LIBRARIES = npm('libp2p/', '@libp2p/', '@multiformats/', '@noble/hashe
  * The core helpers that adapters may use: `bytes` for hex and comparison, and `generationMap` for
  * bounded caches.
  */
-const CORE_FOR_ADAPTERS = ['^src/core/bytes[.]ts$', '^src/core/crypto/generationMap[.]ts$']
+const CORE_FOR_ADAPTERS = ['^src/core/encoding/bytes[.]ts$', '^src/core/generationMap[.]ts$']
 /**
  * Store logic shared by all backends, including the vote guard (R6). The adapters supply the
  * database transactions.
@@ -32,20 +32,20 @@ const SCHEMA = '^src/core/schema[.]ts$'
 /**
  * The core definitions (limits, names and personalities) that validate an agent's configuration.
  */
-const AGENT_CONFIG_RULES = '^src/core/(limits|result|names|bytes|taste/personalities)[.]ts$'
+const AGENT_CONFIG_RULES = '^src/core/(limits|result|names|encoding/bytes|social/personalities)[.]ts$'
 /** The data that an agent script receives, and the script's memory limit. */
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
 /** The types shared by the page and the node: view slices, intents and replies. */
-const BRIDGE_TYPES = ['^src/bridge/(views|api|audit|hex|memes|alliances|conflicts|space|classroom|past)[.]ts$']
+const BRIDGE_TYPES = ['^src/bridge/(views|api|audit|hex|memes|alliances|conflicts|space|classroom|arrivalHistory|resubmission)[.]ts$']
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/lab(Link)?[.]ts$'
 /**
  * The interfaces between a node and its platform, and the mapping from peer ids to keys. The clock
  * has its own file because pure drivers need nothing else.
  */
-const PORTS = '^src/node/(ports|clock|peerIds|plots/plotDisk)[.]ts$'
+const PORTS = '^src/node/(ports|clock|peerIds|plots/plotStorage)[.]ts$'
 /** Signs with our own variable-time curve, for simulations and tests. */
 const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /**
@@ -114,7 +114,7 @@ module.exports = {
       'store',
       'Store logic is shared by all backends, so it may import only the ports, the byte helpers and the vote guard.',
       { path: STORE },
-      { to: [STORE, PORTS, '^src/core/(bytes|consensus/voteGuard)[.]ts$'] }
+      { to: [STORE, PORTS, '^src/core/(encoding/bytes|consensus/voteGuard)[.]ts$'] }
     ),
     ...layer(
       'sim',
@@ -181,7 +181,7 @@ module.exports = {
           '^src/bridge/',
           '^src/agent/config/',
           SCRIPT_VIEW,
-          '^src/core/(classLetters|taste/personalities|pasted)[.]ts$',
+          '^src/core/(classroom/joinCode|social/personalities|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'virtua/', '@codemirror/', '@lezer/'),
           '[.]css$'
         ],
@@ -194,7 +194,7 @@ module.exports = {
       severity: 'error',
       comment: 'Code that uses secret keys must not depend on our own curve arithmetic, even indirectly.',
       from: { path: '^src/core/crypto/secretKey[.]ts$' },
-      to: { path: ['^src/core/wasm/', '^src/core/crypto/(field|points)[.]ts$'], reachable: true }
+      to: { path: ['^src/core/crypto/wasm/', '^src/core/crypto/(field|points)[.]ts$'], reachable: true }
     },
     {
       name: 'insecure-signer-is-for-simulations',
@@ -210,7 +210,7 @@ module.exports = {
       name: 'no-import-of-app',
       severity: 'error',
       comment: 'Workers, the server and libraries must not import the page.',
-      from: { pathNot: '^src/app/' },
+      from: { pathNot: ['^src/app/', TESTS] },
       to: { path: '^src/app/' }
     },
     {
@@ -245,7 +245,7 @@ module.exports = {
       name: 'no-orphans',
       severity: 'error',
       comment: 'This file has no imports and no importers. Delete it, or list it as an entry point in this rule.',
-      from: { orphan: true, pathNot: [TESTS, '[.]d[.]ts$', '^scripts/[^/]+[.](mjs|ts)$', '^[^/]+$'] },
+      from: { orphan: true, pathNot: [TESTS, '[.]d[.]ts$', '^scripts/.+[.]mjs$', '^[^/]+$'] },
       to: {}
     },
     {

@@ -160,12 +160,15 @@ export default {
       }
     },
     {
-      // The core is synchronous (`handle(input) → effects`). Only the runtime in src/node, which
-      // performs the effects, may await.
-      files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/full/nodeCore.ts'],
-      // The verifier may await WebCrypto, because ingress calls it before a message reaches the
-      // core (see "Admission" in docs/PROTOCOL.md).
-      excludeFiles: [...PURITY_EXCEPTIONS, 'src/core/crypto/verifier.ts'],
+      // The rules are synchronous (`handle(input) → effects`), so nothing can run between a read of
+      // the state and a write. Only the node's runtime and storage may await.
+      files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts'],
+      excludeFiles: [
+        ...PURITY_EXCEPTIONS,
+        'src/node/{runtime,storage,testing}/**',
+        // Ingress awaits WebCrypto before a message reaches the core.
+        'src/core/crypto/verifier.ts'
+      ],
       rules: { 'quorumble/synchronous': 'error' }
     },
     { files: [...COMMAND_LINE, '**/*.test.ts', 'src/platform/contract/**/*.ts'], rules: { 'eslint/no-console': 'off' } },

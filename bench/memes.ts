@@ -55,7 +55,7 @@ export function memes(): Report {
   if (moment.memes.length < 8) throw new Error(`expected at least 8 memes on the chain, found ${moment.memes.length}`)
   let draw = 0
   const random = (_label: string, below: number): number => (draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648) % below
-  const view = { moment, preferences: preferencesOf(config, moment), chance: random }
+  const view = { moment, preferences: preferencesOf(config, moment), random }
   const rewards = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 1 }])) as Rewards
   const signer = signerAt(0)
   const transfers = Array.from({ length: TRANSACTIONS }, (_, i) => compose.transfer(core.networkId, signer, own.nonce + i, signerAt(1).publicKey, 1n))

@@ -108,7 +108,9 @@ describe('a discarded history', () => {
       server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
       const { port, dataDir } = server
       const backup = `${dataDir}-backup`
-      onTestFinished(async () => void (await Promise.all([dataDir, backup].map(folder => rm(folder, { recursive: true, force: true })))))
+      onTestFinished(async () => {
+ for (const folder of [dataDir, backup]) await rm(folder, { recursive: true, force: true })
+})
       await server.kill('SIGTERM')
       await cp(dataDir, backup, { recursive: true })
       server = await startServer({ port, dataDir })

@@ -72,7 +72,7 @@ describe('startServer', () => {
         statuses.add(response?.status)
       }
     }
-    const withClassControls = async (...args) => ({ ...(await openWith(1)(...args)), controls: { rest: () => undefined } })
+    const withClassControls = async (...args) => ({ ...(await openWith(1)(...args)), controls: { setSuspended: () => undefined } })
     const [server] = await Promise.all([startServer(options({ port: probe.port }), withClassControls, dist()), poll(), poll(), poll(), poll()])
     await server.stop()
     expect(statuses).toContain(403)

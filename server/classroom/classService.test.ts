@@ -18,7 +18,7 @@ let base = ''
 let now = 1_000_000
 /** Starts the class service. Calling it again simulates a server restart. */
 function start() {
-  const controls = { signer: server, rest: on => suspendCalls.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
+  const controls = { signer: server, setSuspended: on => suspendCalls.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
   service = new ClassService({
     node: () => node,
     controls: () => controls,

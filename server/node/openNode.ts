@@ -92,7 +92,7 @@ export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwo
   if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes)
   const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
-    rest: createSuspendSwitch({ network, runtime: node }, systemClock),
+    setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
     submit: (intent: TransactionIntent) => node.submit(intent)
   }
   return { node, relayPort: listenPort, controls }

@@ -37,7 +37,7 @@
   }
   /** Delay before each prefetch, so that prefetching does not compete with the node's traffic. */
   const PREFETCH_DELAY_MS = 200
-  const overlay: Overlay = $state({ open: null, question: null, lacks: 0 })
+  const overlay: Overlay = $state({ open: null, question: null, loadFailures: 0 })
   // The session lives as long as the page, so the initial value of this prop never changes.
   // svelte-ignore state_referenced_locally
   const app: App = { session, router: new Router(), announcer: new Announcer(), clock: new PageClock(), overlay }

@@ -25,7 +25,7 @@ export function encodeChainDeltas(listener: Listener): Listener {
       const before = last.get(block.hash)
       return before !== undefined && isSameBlock(before.block, block) ? before.index : -1
     })
-    last = new Map(chain.blocks.map((block, index) => [block.hash, { block, place: index }]))
+    last = new Map(chain.blocks.map((block, index) => [block.hash, { block, index }]))
     const blocks = chain.blocks.filter((_, index) => previousIndexes[index] === -1)
     const delta: DeltaUpdate = { ...update, previousIndexes, slices: { ...update.slices, chain: { ...chain, blocks } } }
     return listener(delta)

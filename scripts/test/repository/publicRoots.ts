@@ -31,7 +31,7 @@ export const OPAQUE_FIELDS = ['mutant']
 export const ROOTS: Record<string, Record<string, Root>> = {
   library: { exports: ['exports', 'server/library/library.ts'] },
   commands: {
-    subcommands: ['objects', 'server/cli/command.ts', 'inOneSentence'],
+    subcommands: ['objects', 'server/cli/command.ts', 'exitOnStartError'],
     server: ['flags', 'server/cli/options.ts'],
     agent: ['flags', 'server/cli/agentCommand.ts'],
     mine: ['flags', 'server/cli/mineCommand.ts'],

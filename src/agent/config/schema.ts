@@ -57,7 +57,7 @@ export interface ConfigKey {
   readonly set: (config: ProducerConfig, value: never) => ProducerConfig
 }
 
-const RATIO_KIND = { type: 'milli', min: 0, most: 1000, unit: '' } as const
+const RATIO_KIND = { type: 'milli', min: 0, max: 1000, unit: '' } as const
 
 export const CONFIG_KEYS: readonly ConfigKey[] = [
   {

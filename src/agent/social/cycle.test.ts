@@ -44,7 +44,7 @@ describe('SocialCycle alliances', () => {
 
   it('does not propose to a recently asked agent, to an ally, or while an offer is open', () => {
     const cycle = new SocialCycle()
-    const only = { people: [otherAgent('2', 'lawful')] }
+    const only = { agents: [otherAgent('2', 'lawful')] }
     expect(kinds(step(cycle, social, moment(10, only)))).toEqual(['propose-alliance'])
     for (let height = 11; height < 70; height++) expect(step(cycle, social, moment(height, only)), `height ${height}`).toEqual([])
     expect(kinds(step(cycle, social, moment(80, only)))).toEqual(['propose-alliance'])

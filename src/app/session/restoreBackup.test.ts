@@ -34,7 +34,7 @@ function newTab() {
 async function oldMidBlockExport(networkId) {
   const { store, slot } = await openSlotStore(networkId)
   const { final } = await store.load()
-  await store.replaceIdentity(await storedIdentity(store), { height: final.height + 1, promises: 99 })
+  await store.replaceIdentity(await storedIdentity(store), { height: Number(final.height) + 1, promises: 99 })
   const file = await exportNode(store, { kind: 'plain' })
   await store.erase()
   await store.close()
@@ -60,5 +60,5 @@ it('continues from an old mid-block export after a forced restart', { tags: 'slo
   expect(await status()).toMatchObject({ publicKey, finalHeight: imported.value.finalHeight })
 
   expect(await tab.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
-  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(imported.value.finalHeight + 1)
+  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(Number(imported.value.finalHeight) + 1)
 })

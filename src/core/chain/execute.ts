@@ -271,7 +271,7 @@ export function buildBlock(
 /** Applies, in order, the candidates that are valid and fit within the limits. */
 function selectTransactions(context: TransactionContext, { check, apply }: TransactionRules, candidates: readonly Transaction[], { maxBytes, maxTransactions }: BodyLimits) {
   const transactions: Transaction[] = []
-  const skipped = { full: 0, refused: 0 }
+  const skipped = { full: 0, rejected: 0 }
   let bytes = 0
   let waiting = candidates
   for (let progress = true; progress && waiting.length > 0;) {
@@ -290,11 +290,11 @@ function selectTransactions(context: TransactionContext, { check, apply }: Trans
         bytes += size
         progress = true
       } else if (failure.code === 'nonce-gap') later.push(transaction)
-      else skipped.refused++
+      else skipped.rejected++
     }
     waiting = later
   }
-  skipped.refused += waiting.length
+  skipped.rejected += waiting.length
   return { transactions, bytes, skipped }
 }
 

@@ -50,11 +50,11 @@ export function abstentionToRow(abstention: AbstentionRange, serial: number, gen
  * none or it has ended.
  */
 export function abstentionFromRows(rows: readonly VoteRow[]): { abstention: AbstentionRange | null; serial: number } {
-  let newest = { rest: null as AbstentionRange | null, serial: 0 }
+  let newest = { abstention: null as AbstentionRange | null, serial: 0 }
   for (const { kind, hash } of rows) {
     if (kind !== 'rest') continue
     const { from, until, serial } = decodeAbstention(hash)
-    if (serial > newest.serial) newest = { rest: until === 0 ? null : { from, until }, serial }
+    if (serial > newest.serial) newest = { abstention: until === 0 ? null : { from, until }, serial }
   }
   return newest
 }

@@ -75,6 +75,6 @@ export function parseSubject(text: unknown): Result<Subject> {
   const key = fromHex(first)
   if (key?.length !== 32 || more.length > 0) return bad
   if (kind === 'agent' || kind === 'alliance' || kind === 'meme') return second === undefined ? ok({ kind, key }) : bad
-  if (kind === 'transaction') return second !== undefined && /^\d{1,9}$/.test(second) ? ok({ kind, block: key, place: Number(second) }) : bad
+  if (kind === 'transaction') return second !== undefined && /^\d{1,9}$/.test(second) ? ok({ kind, block: key, index: Number(second) }) : bad
   return bad
 }

@@ -29,7 +29,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
   const post = (message: ClassChannelMessage): void => channel.postMessage(message)
   const { runtime } = node
   const savedClass = await loadSavedClass().catch(() => null)
-  const controls = { signer, rest: createSuspendSwitch(node, systemClock), submit: runtime.submit.bind(runtime) }
+  const controls = { signer, setSuspended: createSuspendSwitch(node, systemClock), submit: runtime.submit.bind(runtime) }
   let wasOpen = false
   const host = new ClassHost({
     node: () => runtime,

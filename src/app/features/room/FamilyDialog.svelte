@@ -18,7 +18,7 @@
   const { clock, session } = useApp()
 
   /** The protocol allows block intervals from 0.1 s to one day. */
-  const INTERVAL_RULE = { places: 3, min: 100n, most: 86_400_000n, says: roomText.family.badPace }
+  const INTERVAL_RULE = { places: 3, min: 100n, max: 86_400_000n, says: roomText.family.badPace }
   /** The chain stores each parameter in four bytes. */
   const PARAMETER_RULE = wholeNumber(0, 2 ** 32 - 1)
 

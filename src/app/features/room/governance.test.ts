@@ -54,7 +54,7 @@ describe('estimateSlowdown', () => {
   it('returns null unless the new interval is both longer and slow', () => {
     expect(estimateSlowdown(room, 100, monday, { ...hourly, paceMs: 30_000 })).toBeNull()
     expect(estimateSlowdown({ ...room, blockIntervalMs: DAY_MS }, 100, monday, hourly)).toBeNull()
-    expect(estimateSlowdown(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, back: 8 })
+    expect(estimateSlowdown(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, revertBlocks: 8 })
   })
 
   it('is prompt only for grid families under newer rules', () => {

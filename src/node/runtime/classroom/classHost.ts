@@ -65,7 +65,7 @@ export interface HostNode {
 export interface HostControls {
   signer: Signer
   /** Suspends the node so that it neither sends nor receives messages, or resumes it. */
-  rest(on: boolean): void
+  setSuspended(on: boolean): void
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
 }
 
@@ -280,7 +280,7 @@ export class ClassHost {
   #setSuspended(on: boolean): void {
     if (this.#isSuspended === on) return
     this.#isSuspended = on
-    this.init.controls()?.rest(on)
+    this.init.controls()?.setSuspended(on)
   }
 
   #signedCommand(): SignedPayload | null {

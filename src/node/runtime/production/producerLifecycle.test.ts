@@ -256,7 +256,7 @@ describe('a store that has lost a record', () => {
     const forgetChain = vi.spyOn(store, 'forgetChain')
     const damaged = async (): Promise<never> => Promise.reject(new StoreError('damaged', 'A signing record is corrupt.'))
     vi.spyOn(store, 'load').mockImplementation(damaged)
-    vi.spyOn(store, 'promised').mockImplementation(damaged)
+    vi.spyOn(store, 'signingWatermark').mockImplementation(damaged)
     await expect(loadChain(store, () => undefined)).rejects.toMatchObject({ code: 'damaged' })
     expect(forgetChain).not.toHaveBeenCalled()
   })
